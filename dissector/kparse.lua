@@ -149,7 +149,8 @@ local batch_items = {}
 
 local FIELDS = fields.starting_with(
   { "kparse.batch", "kparse.xerial", "kparse.snappy", "kafka.batch_", "kafka.message_" },
-  legacy.offset, legacy.leader_epoch, legacy.producer_id, legacy.producer_epoch)
+  legacy.offset, legacy.leader_epoch, legacy.producer_id, legacy.producer_epoch, fields.producer_id,
+  fields.producer_epoch)
 local ATTRIBUTE_ALIASES = { legacy.batch_codec, legacy.batch_timestamp_type, legacy.batch_transactional,
   legacy.batch_control_batch }
 
@@ -181,6 +182,8 @@ local function add_batch_header(batch, tree, tvb, at)
   add_time(tree, fields.batch_maxTimestamp, legacy.batch_last_timestamp, tvb, at + 35)
   with_alias(tree, fields.batch_producerId, legacy.producer_id, tvb, at + 43, 8)
   with_alias(tree, fields.batch_producerEpoch, legacy.producer_epoch, tvb, at + 51, 2)
+  hidden(tree, fields.producer_id, tvb, at + 43, 8)
+  hidden(tree, fields.producer_epoch, tvb, at + 51, 2)
   with_alias(tree, fields.batch_baseSequence, legacy.batch_base_sequence, tvb, at + 53, 4)
   return with_alias(tree, fields.batch_count, legacy.batch_size, tvb, at + 57, 4)
 end
@@ -412,10 +415,12 @@ function modules.body()
 -- Reads the body of a request or response by the schema.
 --
 -- A `message` has its bytes in `data` and `tvb`, the position `at`, and the declared end `stop`, which is past the end
--- of `data` if it is `cut`. It collects `topics`, `errors`, `group`, `acks` and the number of `records`.
+-- of `data` if it is `cut`. It collects `errors`, `group`, `acks` and the number of `records`. If it has the list
+-- `collected`, that gets the body's scope; see collected.lua.
 -- A request that may hold secrets gets its `secret_words` if it is sound. Free text is shown without the
 -- `request_words`; see message_secrets.lua. On the first pass it has its `connection`, and may be `is_late`.
 local bytes = require("bytes")
+local collected = require("collected")
 local cursor = require("cursor")
 local errors = require("errors")
 local fields = require("fields")
@@ -435,11 +440,12 @@ local function close(message, item, start)
   if item and not (message.hides or message.covers_secret) then item:set_len(message.at - start) end
 end
 
-local function read_element(message, tree, row, scope, index)
+local function read_element(message, tree, row, scope, index, list)
   local start = message.at
   local item = set_text(add(tree, fields.element, message.tvb, start, 0), "[", index, "]")
-  local label = read_struct(message, item or tree, row.steps, scope.sensitive)
-  if item and label then item:append_text(" " .. bytes.shown(label, 80)) end
+  local element = read_struct(message, item or tree, row.steps, scope.sensitive, list or items.visible and {})
+  local label = item and items.visible and collected.label(message, element)
+  if label then item:append_text(" " .. label) end
   close(message, item, start)
 end
 
@@ -453,13 +459,17 @@ local function read_array(message, tree, row, scope)
   local item = items.any and add(tree, steps and row.field or fields.array, message.tvb, start, 0, steps and count)
   if item then tree = set_text(item, row.label, ": ", count < 0 and "null" or count) end
   if count < 0 and not row.is_nullable then values.remark_on_null(message, tree, row) end
+  local list = scope.steps and { count = count }
+  if list then scope[row] = list end
   for index = 0, count - 1 do
     if not steps then
+      local at = message.at
       values[row.type](message, tree, row, scope)
+      if list then list[index + 1] = at end
     elseif tree and items.wanted[fields.element] then
-      read_element(message, tree, row, scope, index)
+      read_element(message, tree, row, scope, index, list)
     else
-      read_struct(message, tree, steps, scope.sensitive)
+      read_struct(message, tree, steps, scope.sensitive, list)
     end
   end
   if item then close(message, item, start) end
@@ -467,12 +477,17 @@ end
 
 local function read_field(message, tree, row, scope, tagged)
   if row.array then return read_array(message, tree, row, scope) end
-  if not row.steps then return values[row.type](message, tree, row, scope) end
   local start = message.at
+  if not row.steps then
+    values[row.type](message, tree, row, scope)
+    if scope.steps then scope[row] = start end
+    return
+  end
   local item = add(tree, row.field, message.tvb, start, 0)
   local flag = row.is_nullable and message.data:byte(take(message, 1, row.label) + 1)
   if flag and (flag >= 128 or (tagged and flag == 0)) then return set_text(item, row.label, ": null") end
-  read_struct(message, item or tree, row.steps, scope.sensitive)
+  if scope.steps then scope[row] = { count = 1 } end
+  read_struct(message, item or tree, row.steps, scope.sensitive, scope[row])
   close(message, item, start)
 end
 
@@ -504,10 +519,11 @@ local function read_tags(message, tree, known, scope)
   end
 end
 
--- Returns a label for it, or nil.
-function read_struct(message, tree, steps, sensitive)
+-- Returns its scope. With a `list`, that is collected and added to it.
+function read_struct(message, tree, steps, sensitive, list)
   local scope = { at = message.at, sensitive = message.redacts and (sensitive or message.sensitive[message.at]) }
   local stop = message.stop < #message.data and message.stop or #message.data
+  if list then list[#list + 1], scope.steps = scope, steps end
   for i = 1, #steps do
     local step = steps[i]
     if not step.run then
@@ -518,22 +534,23 @@ function read_struct(message, tree, steps, sensitive)
     else
       for _, row in ipairs(step.run) do values[row.type](message, tree, row, scope) end
     end
+    if list and step.run then scope[step] = message.at - step.size end
   end
   if message.flexible then read_tags(message, tree, steps.tags, scope) end
   if scope.topic_id then topics.finish(message, tree, scope) end
-  return scope.label
+  return scope
 end
 
 -- Reads a struct in the version of its layout. Calls bytes.fail().
-function body.read_layout(message, tree, layout)
+function body.read_layout(message, tree, layout, list)
   message.version, message.flexible = layout.version, layout.flexible
-  read_struct(message, tree, layout.steps)
+  read_struct(message, tree, layout.steps, nil, list)
 end
 
 -- Whether the body decodes to its last byte, the failure if any, and the bytes left. It adds nothing to the tree.
-local function fits(message, layout)
+local function fits(message, layout, list)
   local at, stop = message.at, message.stop
-  local failure = bytes.try(body.read_layout, message, nil, layout)
+  local failure = bytes.try(body.read_layout, message, nil, layout, list)
   local surplus = stop - message.at
   message.at, message.stop = at, stop
   return not failure and surplus == 0, failure, surplus
@@ -602,7 +619,7 @@ function body.read(message, tree, version)
   end
   if layout.remark then items.expert(tree, "remark", layout.remark) end
   local item = add(tree, kind.field, message.tvb, start, 0)
-  body.read_layout(message, item or tree, layout)
+  body.read_layout(message, item or tree, layout, message.collected)
   close(message, item, start)
   if message.at < message.stop then
     local surplus = surplus_of(message.stop - message.at)
@@ -1002,6 +1019,102 @@ end)
 return bytes
 end
 
+function modules.collected()
+-- Gets the values of a struct that body.lua has collected, and shows them as src/protocol/info/info.cpp does.
+--
+-- A collected `scope` has its `steps`, and under each step that was read the position at which it begins. Under an
+-- array or a struct it has a list of the elements' positions or scopes, with their declared `count`.
+local bytes = require("bytes")
+local message_secrets = require("message_secrets")
+local schema = require("schema")
+local topics = require("topics")
+local collected = { LONGEST_NAME = 100 }
+
+local LONGEST_FREE_TEXT = 160
+local NO_ID = ("\0"):rep(16)
+local DIGITS = "[0-9a-f][0-9a-f][0-9a-f][0-9a-f]"
+local UUID_TAIL = "^(.*" .. DIGITS:rep(2) .. ")" .. ("%-" .. DIGITS):rep(4) .. DIGITS:rep(2) .. "$"
+
+-- Up to `most` bytes of text from a capture, on one line and without control characters.
+function collected.shown(text, most)
+  if #text <= most and not text:find("[^ -~]") then return text end
+  local is_cut = #text > most
+  while is_cut and most > 0 and text:find("^[\128-\191]", most + 1) do most = most - 1 end
+  return bytes.escaped(bytes.clean(text:sub(1, most))) .. (is_cut and "…" or "")
+end
+
+-- Returns a position, a list, or nil if the field is absent.
+function collected.place(scope, row)
+  local at = scope[row.run_step or row]
+  return at and row.run_step and at + row.run_offset or at
+end
+
+-- Of a string or bytes. Returns nil for null, and otherwise also the position of the content.
+function collected.content(message, row, at)
+  local data, size = message.data
+  if message.flexible then
+    size, at = bytes.uvarint(data, at, #data)
+    size = size - 1
+  elseif row.type == "string" then
+    size, at = bytes.int16(data, at), at + 2
+  else
+    size, at = bytes.int32(data, at), at + 4
+  end
+  return size >= 0 and data:sub(at + 1, at + size) or nil, at
+end
+
+-- Returns the number and its digits, which are exact also where the number is not.
+function collected.integer(message, row, at)
+  local data, size = message.data, row.size
+  local number = size == 8 and bytes.int64(data, at) or size == 4 and bytes.int32(data, at)
+    or size == 2 and bytes.int16(data, at) or (data:byte(at + 1) + 128) % 256 - 128
+  if row.type:sub(1, 1) == "u" then number = number % bytes.POWER[8 * size] end
+  if math.abs(number) < 2 ^ 53 then return number, ("%.0f"):format(number) end
+  return number, tostring(Int64.decode(data:sub(at + 1, at + 8), false))
+end
+
+local function string_text(message, row, at)
+  local text = collected.content(message, row, at) or ""
+  if row.free_text and text ~= "" then
+    return collected.shown(message.redacts and message_secrets.without(text, message.request_words) or text,
+      LONGEST_FREE_TEXT)
+  end
+  -- Brokers end a member id with a UUID, of which the first eight digits tell members apart.
+  local start = row.mark == "member" and text:match(UUID_TAIL)
+  return collected.shown(start or text, collected.LONGEST_NAME)
+    .. (start and #start <= collected.LONGEST_NAME and "…" or "")
+end
+
+-- Returns "" if the value is null or stands for "none".
+function collected.text(message, row, at)
+  if row.type == "string" then return string_text(message, row, at) end
+  if row.type == "bool" then return message.data:byte(at + 1) ~= 0 and "True" or "False" end
+  if row.type == "uuid" then
+    local id = message.data:sub(at + 1, at + 16)
+    local name = row.mark == "topicId" and topics.name_of(id)
+    return id == NO_ID and "" or name and collected.shown(name, collected.LONGEST_NAME) or bytes.uuid(id)
+  end
+  local number, digits = collected.integer(message, row, at)
+  local name = row.enum and schema.enums[row.enum][number]
+  if not name then return number >= 0 and digits or "" end
+  return row.mark == "generation" and digits .. " (" .. name .. ")" or name
+end
+
+-- For the collapsed row of an array's element. Returns nil if there is nothing to say.
+function collected.label(message, scope)
+  local name = scope.label and collected.shown(scope.label, collected.LONGEST_NAME)
+  local label = name
+  for _, row in ipairs(scope.steps.in_row) do
+    local at = collected.place(scope, row)
+    local text = at and collected.text(message, row, at) or ""
+    if text ~= "" and text ~= name then label = (label and label .. ", " or "") .. row.label .. ": " .. text end
+  end
+  return label
+end
+
+return collected
+end
+
 function modules.connections()
 -- The Kafka connections of a capture, and which end of each is the broker.
 --
@@ -1151,37 +1264,52 @@ local items = require("items")
 local layouts = require("layouts")
 local schema = require("schema")
 local values = require("values")
+local consumer_protocol = {}
 
 local NAMES_BY_MARK = { metadata = "ConsumerProtocolSubscription", assignment = "ConsumerProtocolAssignment" }
 local FIELDS = fields.starting_with({ "kparse.ConsumerProtocol" }, fields.topic, fields.partition, fields.element,
-  fields.array)
+  fields.array, fields.generation)
 
--- Its topics are not those of the Info column. It `is_opaque` to the broker, so its mistakes leave the message valid.
-local function inner_message(message, at)
-  return setmetatable({ at = at, stop = message.at, topics = {}, is_opaque = true }, { __index = message })
+-- It `is_opaque` to the broker, so its mistakes leave the message valid.
+local function inner_message(message, at, size)
+  return setmetatable({ at = at + 2, stop = at + size, is_opaque = true }, { __index = message })
 end
 
-local function add_data(message, tree, name, at)
-  local kind, version = schema.consumer[name], bytes.int16(message.data, at)
-  if version < 0 then return end
+-- Returns the structure of the schema, its layout and the failure to read it if any, or nil if the bytes are no such
+-- thing. If the capture does not show the group's protocol type, only what fits to the last byte counts.
+local function identify(inner, row, list)
+  local protocol_type, name = inner.protocol_type or "", NAMES_BY_MARK[row.mark]
+  if inner.at > inner.stop or not (protocol_type == "consumer" or protocol_type == "") then return nil end
+  local kind, version = schema.consumer[name], bytes.int16(inner.data, inner.at - 2)
+  if version < 0 then return nil end
   -- Later versions only add fields at the end, so Kafka reads them as the last one that it knows.
   local layout = layouts.of_data(kind, name, math.min(version, kind.last))
-  local is_exact, failure = body.fits_layout(inner_message(message, at + 2), layout)
-  local is_guess = (message.protocol_type or "") == ""
-  if is_guess and not is_exact and (failure or version <= kind.last) then return end
-  local item = items.add(tree, kind.field, message.tvb, at, message.at - at)
-  items.set_text(item, name, ", version ", version, failure and " [Malformed: " .. failure.text .. "]" or "")
-  bytes.try(body.read_layout, inner_message(message, at + 2), item or tree, layout)
+  local is_exact, failure = body.fits_layout(inner, layout, list)
+  if protocol_type == "" and not is_exact and (failure or version <= kind.last) then return nil end
+  return kind, layout, failure
 end
 
--- If the capture does not show the group's protocol type, only what fits to the last byte is decoded.
 function values.consumer_data(message, tree, row)
   local item, size = values.bytes(message, tree, row)
-  local protocol_type = message.protocol_type or ""
-  if tree and (size or 0) >= 2 and (protocol_type == "consumer" or protocol_type == "") and items.wanted[FIELDS] then
-    add_data(message, item or tree, NAMES_BY_MARK[row.mark], message.at - size)
-  end
+  if not (tree and size and items.wanted[FIELDS]) then return end
+  local at = message.at - size
+  local kind, layout, failure = identify(inner_message(message, at, size), row)
+  if not kind then return end
+  tree = item or tree
+  item = items.add(tree, kind.field, message.tvb, at, size)
+  items.set_text(item, NAMES_BY_MARK[row.mark], ", version ", bytes.int16(message.data, at),
+    failure and " [Malformed: " .. failure.text .. "]" or "")
+  bytes.try(body.read_layout, inner_message(message, at, size), item or tree, layout)
 end
+
+-- Returns the structure of the schema, a message for these bytes and its collected scope, or nil.
+function consumer_protocol.collect(message, row, at, size)
+  local inner, list = inner_message(message, at, size), {}
+  local kind, _, failure = identify(inner, row, list)
+  return not failure and kind, inner, list[1]
+end
+
+return consumer_protocol
 end
 
 function modules.convention_header_table()
@@ -2007,6 +2135,7 @@ end
 function modules.errors()
 -- The error codes of a message, each with its `place`: the topic or partition that it lies in, if any.
 local bytes = require("bytes")
+local collected = require("collected")
 local fields = require("fields")
 local items = require("items")
 local schema = require("schema")
@@ -2016,6 +2145,8 @@ local errors = {}
 
 local SEVERITIES = { error = "errorCode.serious", notice = "errorCode.transient", info = "errorCode.normal" }
 local ERRORS_IN_INFO, PLACES_IN_INFO = 2, 2
+-- The longest name of a topic has 249 bytes, and the partition must not be cut off.
+local LONGEST_PLACE = 260
 
 -- `item` and `alias` are the items of the code at `at`, if it has any. `scope` is the enclosing struct.
 function errors.add(message, tree, row, scope, at, item, alias)
@@ -2023,7 +2154,7 @@ function errors.add(message, tree, row, scope, at, item, alias)
   if item then items.show_instead(item, alias) end
   if code == 0 then return end
   local name, rule = schema.errors[code] or "Error " .. code, schema.severities[code] or {}
-  local found = { name = schema.errors[code] or "error " .. code, at = at }
+  local found = { name = schema.errors[code] or "error " .. code, at = at, struct = scope }
   scope.error_code, scope.errors = code, scope.errors or {}
   table.insert(scope.errors, found)
   table.insert(message.errors, found)
@@ -2032,6 +2163,7 @@ function errors.add(message, tree, row, scope, at, item, alias)
   if general and not alias then general:set_hidden(false) end
   hidden(tree, fields.error, message.tvb, at, 2, name)
   local kind = SEVERITIES[rule[message.api.name] or rule[1]]
+  if kind == SEVERITIES.notice and not schema.retriable[code] then kind = "errorCode.notice" end
   items.expert(tree, kind or "errorCode", name)
   if kind then hidden(tree, fields.errorCode, message.tvb, at, 2) end
   if alias then items.show_as_details(item, row.label) end
@@ -2050,35 +2182,32 @@ function errors.place(message, tree, scope, kind)
   scope.errors = nil
 end
 
--- "a, b and 3 more"
-local function first_of(list, most, describe)
-  local texts = {}
-  for i = 1, math.min(#list, most) do texts[i] = describe(list[i]) end
-  return table.concat(texts, ", ") .. (#list > most and " and " .. #list - most .. " more" or "")
-end
-
--- The longest name of a topic has 249 bytes, and the partition must not be cut off.
-local function describe_place(place)
-  return bytes.shown(place, 260)
-end
-
 local function describe_error(group)
-  if #group.places == 0 then return group.name end
-  return group.name .. " (" .. first_of(group.places, PLACES_IN_INFO, describe_place) .. ")"
+  local count, places = #group.places, {}
+  if count == 0 then return group.name .. (group.count > 1 and " (" .. group.count .. " times)" or "") end
+  for i = 1, math.min(count, PLACES_IN_INFO) do places[i] = collected.shown(group.places[i], LONGEST_PLACE) end
+  local more = count > #places and " and " .. count - #places .. " more" or ""
+  return group.name .. " (" .. table.concat(places, ", ") .. more .. ")"
 end
 
 -- For the Info column.
 function errors.summary(message)
   if #message.errors == 0 then return "" end
-  local groups, by_name = {}, {}
+  local groups, by_name, others = {}, {}, 0
   for _, found in ipairs(message.errors) do
-    local group = by_name[found.name] or { name = found.name, places = {}, has_place = {} }
-    if not by_name[found.name] then by_name[found.name], groups[#groups + 1] = group, group end
-    if found.place and not group.has_place[found.place] then
-      group.has_place[found.place], group.places[#group.places + 1] = true, found.place
+    if not by_name[found.name] and #groups < ERRORS_IN_INFO then
+      groups[#groups + 1] = { name = found.name, places = {}, count = 0 }
+      by_name[found.name] = groups[#groups]
+    end
+    local group = by_name[found.name]
+    if group then group.count = group.count + 1 else others = others + 1 end
+    -- A partition of ShareFetch has two error codes, which may be equal.
+    if group and found.place and found.struct ~= group.struct then
+      group.struct, group.places[#group.places + 1] = found.struct, found.place
     end
   end
-  return " · " .. first_of(groups, ERRORS_IN_INFO, describe_error)
+  for i, group in ipairs(groups) do groups[i] = describe_error(group) end
+  return " · " .. table.concat(groups, ", ") .. (others > 0 and " and " .. bytes.plural(others, "other error") or "")
 end
 
 return errors
@@ -2464,6 +2593,11 @@ for _, row in ipairs({
   fields[row[1]:gsub("%.", "_")] = field(row[1], row[2], row[3], row[4], row[5], nil, row.description)
 end
 
+for _, short in ipairs(schema.short_names) do
+  local kind = short.type == "bool" and "BOOLEAN" or short.type:upper()
+  fields[short.name] = field(short.name, short.label, kind, nil, nil, nil, short.help)
+end
+
 fields.of_listed_headers = {}
 
 -- So that the filter "kafka" keeps working.
@@ -2480,6 +2614,7 @@ for name, row in pairs({
   errorCode = { "RESPONSE_CODE", "WARN", "The response has an error code" },
   ["errorCode.serious"] = { "RESPONSE_CODE", "ERROR", "Error code that a retry does not fix" },
   ["errorCode.transient"] = { "RESPONSE_CODE", "NOTE", "Error code that clients retry" },
+  ["errorCode.notice"] = { "RESPONSE_CODE", "NOTE", "Error code that is often harmless, but not retriable" },
   ["errorCode.normal"] = { "RESPONSE_CODE", "CHAT", "Error code that is a normal step of the protocol" },
   ["batch.crcBad"] = { "CHECKSUM", "ERROR", "The batch's CRC is wrong" },
   ["batch.unreadable"] = { "MALFORMED", "ERROR", "The batch can't be read" },
@@ -3614,6 +3749,217 @@ end
 return header_values
 end
 
+function modules.info()
+-- Says what a message is about, by the schema's `info` statements (libkparse/gen/info.h). It does the same as
+-- libkparse/src/protocol/info/info.cpp, and tests/dissector/info_test.py compares the two.
+local collected = require("collected")
+local consumer_protocol = require("consumer_protocol")
+local login = require("login")
+local info = {}
+
+local MOST_TOPICS, MOST_VALUES, MOST_PARTITIONS = 2, 3, 64
+-- A list of this many bytes gets no further value.
+local FULL_LIST = 160
+
+local forms = {}
+
+local function names_in(term)
+  term.names = {}
+  for path in term.paths:gmatch("[^,]+") do
+    local names = {}
+    for name in path:gmatch("[^.]+") do names[#names + 1] = name end
+    table.insert(term.names, names)
+  end
+  return term.names
+end
+
+local function follow(found, scope, names, depth)
+  local row = scope.steps.by_name[names[depth]]
+  local place = row and collected.place(scope, row)
+  if not place then return end
+  local is_list = row.array or row.steps
+  if depth < #names then
+    for i = 1, is_list and #place or 0 do follow(found, place[i], names, depth + 1) end
+    return
+  end
+  if is_list and place.count == 0 then found.has_empty = true end
+  if is_list and place.count < 0 then found.has_null = true end
+  for i = 1, is_list and #place or 1 do
+    found[#found + 1] = { row, is_list and place[i] or place, scope }
+  end
+end
+
+-- Returns the row, the position or scope, and the enclosing scope of each value that the term's paths lead to.
+local function values_of(term, scope)
+  local found = {}
+  for _, names in ipairs(scope and (term.names or names_in(term)) or found) do follow(found, scope, names, 1) end
+  return found
+end
+
+local function terms(message, list, scope)
+  local text = ""
+  for i = 1, #list do
+    local term = list[i]
+    local value = forms[term.form](message, term, scope)
+    if value ~= "" then
+      local before = term.before or ""
+      text = (text == "" and before:match("^[ ,:-]*(.*)") or text .. before) .. value .. (term.after or "")
+    end
+  end
+  return text
+end
+
+local function items_of(message, list, scope)
+  local texts = {}
+  for _, item in ipairs(list) do
+    item.alone = item.alone or { item }
+    local text = terms(message, item.alone, scope)
+    if text ~= "" then texts[#texts + 1] = text end
+  end
+  return table.concat(texts, " · ")
+end
+
+local function and_more(count)
+  return count > 0 and " and " .. count .. " more" or ""
+end
+
+local function words_for_empty(message, term)
+  return #message.errors == 0 and term.argument or ""
+end
+
+-- Returns a form that lists the first distinct results of describe(message, term, row, place).
+local function list_of(describe, separator, most, noun)
+  return function(message, term, scope)
+    local found, text, seen, count, more = values_of(term, scope), "", {}, 0, 0
+    for i = 1, #found do
+      if count == most or #text >= FULL_LIST then
+        more = #found - i + 1
+        break
+      end
+      local value = describe(message, term, found[i][1], found[i][2])
+      if value ~= "" and not seen[value] then
+        text, seen[value], count = count == 0 and value or text .. separator .. value, true, count + 1
+      end
+    end
+    if count == 0 and term.parts and found.has_empty then return words_for_empty(message, term) end
+    return text .. and_more(more) .. (noun and more > 0 and " " .. noun .. (more == 1 and "" or "s") or "")
+  end
+end
+
+local function values_by(describe)
+  return list_of(describe, ", ", MOST_VALUES)
+end
+
+local function parts_of(message, term, _, scope)
+  return terms(message, term.parts, scope)
+end
+
+function forms.sequence(message, term, scope)
+  return terms(message, term.parts, scope)
+end
+
+forms.each = list_of(parts_of, "; ", MOST_VALUES)
+forms.value = values_by(function(message, _, row, at) return collected.text(message, row, at) end)
+
+forms.number = values_by(function(message, _, row, at)
+  local number, digits = collected.integer(message, row, at)
+  return number >= 0 and digits or ""
+end)
+
+forms.choice = values_by(function(message, term, _, at)
+  return term.argument:match(message.data:byte(at + 1) ~= 0 and "^[^/]*" or "[^/]*$")
+end)
+
+forms.sasl = values_by(function(message, _, row, at)
+  local token = collected.content(message, row, at)
+  return token and login.describe(message.exchange.mechanism, token) or ""
+end)
+
+forms.consumer = values_by(function(message, term, row, at)
+  local data, start = collected.content(message, row, at)
+  if data == "" then return words_for_empty(message, term) end
+  local kind, inner, scope
+  if data then kind, inner, scope = consumer_protocol.collect(message, row, start, #data) end
+  if not kind then return "" end
+  local text = items_of(inner, kind.info, scope)
+  return text ~= "" and text or words_for_empty(message, term)
+end)
+
+local list_of_topics = list_of(parts_of, ", ", MOST_TOPICS, "topic")
+
+-- A healthy topic beside an error would seem to have it.
+function forms.topics(message, term, scope)
+  return message.has_placed_error and "" or list_of_topics(message, term, scope)
+end
+
+function forms.group(message, term, scope)
+  local text = forms.value(message, term, scope)
+  local of_request = text == "" and not message.is_request and message.exchange.group
+  return of_request and collected.shown(of_request, collected.LONGEST_NAME) or text
+end
+
+function forms.count(_, term, scope)
+  local count = #values_of(term, scope)
+  return count > 0 and count .. " " .. term.argument .. (count == 1 and "" or "s") or ""
+end
+
+function forms.null(_, term, scope)
+  return values_of(term, scope).has_null and term.argument or ""
+end
+
+function forms.topic(message, term, scope)
+  local by_id = ""
+  for _, value in ipairs(values_of(term, scope)) do
+    local text = collected.text(message, value[1], value[2])
+    if value[1].type == "string" and text ~= "" then return text end
+    if by_id == "" then by_id = text end
+  end
+  return by_id
+end
+
+-- "0-2,5"
+local function ranges_of(numbers)
+  table.sort(numbers)
+  local texts, first = {}, numbers[1]
+  for i, number in ipairs(numbers) do
+    if i == #numbers or numbers[i + 1] - number > 1 then
+      texts[#texts + 1], first = (number == first and "%.0f" or "%.0f-%.0f"):format(first, number), numbers[i + 1]
+    end
+  end
+  return table.concat(texts, ",")
+end
+
+function forms.partitions(message, term, scope)
+  local found, shown = values_of(term, scope), {}
+  if #found == 0 then return "" end
+  if not term.argument and #found > MOST_PARTITIONS then return "[" .. #found .. " partitions]" end
+  term.offset = term.offset or term.argument and { { form = "value", paths = term.argument, before = "@" } }
+  for i = 1, term.offset and math.min(#found, MOST_VALUES) or #found do
+    local number, digits = collected.integer(message, found[i][1], found[i][2])
+    shown[i] = term.offset and digits .. terms(message, term.offset, found[i][3]) or number
+  end
+  return "[" .. (term.offset and table.concat(shown, ",") .. and_more(#found - #shown) or ranges_of(shown)) .. "]"
+end
+
+-- Only beside an error code, because some responses say "NONE" otherwise.
+function forms.reason(message, term, scope)
+  if #message.errors == 0 then return "" end
+  for _, value in ipairs(values_of(term, scope)) do
+    local text = value[3].error_code and collected.text(message, value[1], value[2]) or ""
+    if text ~= "" then return text end
+  end
+  return ""
+end
+
+-- Returns each item after " · ". `scope` is the collected body, or nil if it was not read.
+function info.of(message, scope)
+  local text = items_of(message, message.api[message.is_request and "request" or "response"].info, scope)
+  return text == "" and "" or " · " .. text
+end
+
+return info
+end
+
 function modules.internal_topic_table()
 return {
   {
@@ -4085,6 +4431,7 @@ function modules.layouts()
 -- A layout has a `version`, whether it is `flexible`, whether it `has_records`, and its `steps`. A step is a row of the
 -- schema, or a `run` of adjacent rows of fixed size that matter only to the tree. Rows and runs have the list of all
 -- fields that they `fill`. A struct's row has its own `steps`, and `steps.tags` has the tagged rows by their tags.
+-- `steps.by_name` has all rows, and `steps.in_row` those for a collapsed row. A row in a run has its `run_step`.
 -- In a struct with an error code, the row after which both that and its topic or partition are known `ends_place`.
 local fields = require("fields")
 local layouts = {}
@@ -4093,7 +4440,8 @@ local SIZES = { bool = 1, int8 = 1, int16 = 2, uint16 = 2, int32 = 4, uint32 = 4
 
 -- The `role` of a row says what the dissector itself needs it for. Most roles are marks of the schema.
 local ROLES_BY_MARK = { error = true, topicId = true, acks = true, maxWait = true, configSensitive = true,
-  topic = true, group = true, configName = true, configValue = true, protocolType = true, transactionalId = true }
+  topic = true, group = true, configName = true, configValue = true, protocolType = true, transactionalId = true,
+  mechanism = true }
 local ROLES_BY_PATH = {
   ["ProduceResponse.responses.partitionResponses.baseOffset"] = "baseOffset",
   ["ProduceResponse.responses.partitionResponses.logAppendTimeMs"] = "appendTime",
@@ -4121,6 +4469,10 @@ local function row_in(version, source, path)
   if row.mark == "metadata" or row.mark == "assignment" then row.type = "consumer_data" end
   row.is_nullable = row.nullable and version >= row.nullable and version <= (row.last_nullable or version)
   row.aliases, row.fill = {}, { row.field, table.unpack(GENERAL_FIELDS[row.mark] or {}) }
+  row.short_fields = {}
+  for i, name in ipairs(source.short_names or {}) do
+    row.short_fields[i], row.fill[#row.fill + 1] = fields[name], fields[name]
+  end
   for _, alias in ipairs(source.aliases or {}) do
     if version >= alias.first and version <= alias.last then
       table.insert(row.aliases, alias)
@@ -4133,6 +4485,7 @@ end
 local function append_to_run(steps, row)
   if #steps == 0 or not steps[#steps].run then steps[#steps + 1] = { run = {}, size = 0, fill = {} } end
   local step = steps[#steps]
+  row.run_step, row.run_offset = step, step.size
   step.run[#step.run + 1], step.size = row, step.size + row.size
   for _, field in ipairs(row.fill) do table.insert(step.fill, field) end
 end
@@ -4153,7 +4506,7 @@ local function mark_place(rows, outer)
 end
 
 local function steps_of(layout, sources, prefix, outer_place)
-  local steps, rows, version = { tags = {} }, {}, layout.version
+  local steps, rows, version = { tags = {}, by_name = {}, in_row = {} }, {}, layout.version
   for _, source in ipairs(sources) do
     if version >= source.first and version <= source.last then
       rows[#rows + 1] = row_in(version, source, prefix .. "." .. source.name)
@@ -4162,6 +4515,7 @@ local function steps_of(layout, sources, prefix, outer_place)
   local place = mark_place(rows, outer_place)
   for _, row in ipairs(rows) do
     row.steps = row.fields and steps_of(layout, row.fields, prefix .. "." .. row.name, place)
+    steps.by_name[row.name], steps.in_row[#steps.in_row + 1] = row, row.in_row and row or nil
     layout.has_records = layout.has_records or row.type == "records"
     if row.tagged and version >= row.tagged then
       steps.tags[row.tag] = row
@@ -5000,6 +5354,89 @@ end
 return links
 end
 
+function modules.login()
+-- Finds who logs in, in a client's first SASL token, as sasl_user() of libkparse does.
+local bytes = require("bytes")
+local collected = require("collected")
+local json_members = require("json_members")
+local login = {}
+
+local BASE64_VALUES = { ["-"] = 62, ["_"] = 63 }
+for value, digit in pairs(bytes.BASE64_DIGITS) do BASE64_VALUES[digit] = value end
+local ESCAPES = { b = "\b", f = "\f", n = "\n", r = "\r", t = "\t" }
+
+local function attribute(text, name, between)
+  return (between .. text):match(between .. name .. "=([^" .. between .. "]*)")
+end
+
+local function base64_decoded(text)
+  local bits, count = 0, 0
+  return (text:match("^[A-Za-z0-9+/_-]*"):gsub(".", function(digit)
+    bits, count = bits % 256 * 64 + BASE64_VALUES[digit], count + 6
+    if count < 8 then return "" end
+    count = count - 8
+    return string.char(math.floor(bits / bytes.POWER[count]) % 256)
+  end))
+end
+
+local function utf8_of(code)
+  if code < 128 then return string.char(code) end
+  local text, lead, room = "", 128, 64
+  while code >= room do
+    text, code = string.char(128 + code % 64) .. text, math.floor(code / 64)
+    lead, room = lead + room, math.floor(room / 2)
+  end
+  return string.char(lead + code) .. text
+end
+
+-- The text of a valid JSON string without its quotes.
+local function unescaped(json)
+  local parts, at = {}, 1
+  while at <= #json do
+    local high, low = json:match("^\\u([dD][89abAB]%x%x)\\u([dD][c-fC-F]%x%x)", at)
+    local code, escape = json:match("^\\u(%x%x%x%x)", at), json:match("^\\(.)", at)
+    local plain = json:match("^.[^\\]*", at)
+    parts[#parts + 1] = high and utf8_of(65536 + tonumber(high, 16) % 1024 * 1024 + tonumber(low, 16) % 1024)
+      or code and utf8_of(tonumber(code, 16)) or ESCAPES[escape] or escape or plain
+    at = at + (high and 12 or code and 6 or escape and 2 or #plain)
+  end
+  return table.concat(parts)
+end
+
+local function jwt_subject(rest)
+  local claims, subject = (attribute(rest, "auth", "\1") or ""):match("%.([^.]*)"), ""
+  for _, member in ipairs(json_members.of(base64_decoded(claims or ""))) do
+    if unescaped(member.name) == "sub" then subject = member.value end
+  end
+  return unescaped(subject:match('^"(.*)"$') or "")
+end
+
+local function user_of(mechanism, token)
+  if mechanism == "PLAIN" then
+    local identity, user, password = token:match("^([^\0]*)\0([^\0]*)\0(.*)")
+    -- In "user NUL password NUL", the second part is no name.
+    return (identity == "" or password ~= "") and user
+  end
+  local identity, rest = token:match("^[nyp][^,]*,([^,]*),(.*)")
+  if not rest then return nil end
+  if mechanism:find("^SCRAM") then
+    -- With a delegation token, the name is that token's id.
+    local user = attribute(rest, "tokenauth", ",") ~= "true" and attribute(rest, "n", ",")
+    return user and user:gsub("=[23][CD]", { ["=2C"] = ",", ["=3D"] = "=" })
+  end
+  return mechanism == "OAUTHBEARER" and (identity:match("^a=(.+)") or jwt_subject(rest))
+end
+
+-- Returns "PLAIN, user alice", or as much of it as is known.
+function login.describe(mechanism, token)
+  local user = mechanism and user_of(mechanism, token) or ""
+  return collected.shown(mechanism or "", collected.LONGEST_NAME)
+    .. (user ~= "" and ", user " .. collected.shown(user, collected.LONGEST_NAME) or "")
+end
+
+return login
+end
+
 function modules.losses()
 -- Warns where records may be missing because bytes did not reach the dissector.
 --
@@ -5387,18 +5824,20 @@ local bytes = require("bytes")
 local errors = require("errors")
 local fate_evidence = require("fate_evidence")
 local fields = require("fields")
+local info = require("info")
 local items = require("items")
 local legacy = require("legacy")
 local linked_batches = require("linked_batches")
 local links = require("links")
+local login = require("login")
 local notices = require("notices")
 local record_list = require("record_list")
 local record_set = require("record_set")
 local response_times = require("response_times")
 local secrets = require("secrets")
 local selection = require("selection")
+local transcript = require("transcript")
 local unmatched = require("unmatched")
-require("consumer_protocol")
 local add, generated, hidden, with_alias = items.add, items.generated, items.hidden, items.with_alias
 local messages = {}
 
@@ -5406,6 +5845,7 @@ local NO_REQUEST = "Records may be missing. A response has no request in the cap
   .. "Only its whole batches can be shown, without topic and partition"
 local UNDECODABLE = "Records may be missing. A Kafka message cannot be decoded"
 local WITH_RECORDS = { ProduceRequest = true, FetchResponse = true, ShareFetchResponse = true }
+local NOT_DECODED = " [Not fully decoded]"
 local NO_WORDS = {}
 local packets_with_records
 
@@ -5416,22 +5856,13 @@ function messages.reset()
   fate_evidence.reset()
 end
 
-local shown = bytes.cached(function(text) return bytes.shown(text, 60) end)
-
--- Returns the first `most` distinct texts, for the Info column.
-local function listed(list, most)
-  if #list <= 1 then return list[1] and " · " .. shown(list[1]) or "" end
-  local distinct, seen = {}, {}
-  for i = 1, #list do
-    local text = list[i]
-    if not seen[text] then seen[text], distinct[#distinct + 1] = true, #distinct < most and shown(text) or "…" end
-    if #distinct > most then break end
-  end
-  return " · " .. table.concat(distinct, ", ")
+-- Without columns, Wireshark gives their names in parentheses in place of their text.
+local function wants_info(message)
+  return transcript.is_open or tostring(message.pinfo.cols.info) ~= "(info)"
 end
 
-local function counted(message)
-  if message.records == 0 then return "" end
+local function counted(message, even_none)
+  if message.records == 0 and not even_none then return "" end
   local left_out = message.hidden - (message.hidden_markers or 0)
   return " · " .. bytes.plural(message.records, "record")
     .. (message.aborted > 0 and " (" .. message.aborted .. " aborted)" or "")
@@ -5455,9 +5886,14 @@ local function append_title(message, tree, title)
   tree:append_text(", " .. title .. (gui_enabled() and (", %.0f bytes"):format(message.stop - message.start - 4) or ""))
 end
 
+local function message_name(message)
+  return message.api and message.api.name .. (message.is_request and "Request" or "Response")
+end
+
 -- Returns the rest of the text for the Info column.
 local function read_body(message, tree, exchange)
   if exchange.protocol_type then message.protocol_type = exchange.protocol_type end
+  message.collected = wants_info(message) and {} or nil
   local may_repeat_secrets = not message.is_request and message.api and message.api.request.secrets
   message.request_words = not may_repeat_secrets and NO_WORDS or exchange.secret_words
   local failure = not message.api
@@ -5466,8 +5902,7 @@ local function read_body(message, tree, exchange)
       and { text = "The client id is longer than the request", alias = "pdu_length_mismatch" }
     or bytes.try(body.read, message, tree, exchange.version)
   if failure then items.expert(tree, failure.kind or "malformed", failure.text, failure.alias) end
-  local name = failure and not message.cut and message.api and message.api.name
-  if name and WITH_RECORDS[name .. (message.is_request and "Request" or "Response")] then
+  if failure and not message.cut and WITH_RECORDS[message_name(message)] then
     notices.print(UNDECODABLE, message.packet)
   end
   if message.results and exchange.produced then linked_batches.assign(message) end
@@ -5480,16 +5915,19 @@ local function read_body(message, tree, exchange)
   if message.is_request then
     exchange.group = not message.has_several_groups and message.group or nil
     exchange.protocol_type, exchange.secret_words = message.protocol_type, message.secret_words
+    exchange.mechanism = message.mechanism or exchange.mechanism
     exchange.inner, exchange.no_acks, exchange.max_wait_ms = message.inner, message.acks == 0, message.max_wait_ms
   elseif exchange.group and not message.group then
     generated(tree, fields.group, message.tvb, message.start, 0, exchange.group)
   end
-  local group, malformed = message.group or exchange.group, message.malformed or (failure and not failure.kind)
-  -- A healthy topic beside an error would seem to have it.
-  return errors.summary(message) .. (group and " · group " .. shown(group) or "")
-    .. (message.has_placed_error and "" or listed(message.topics, 3))
-    .. counted(message) .. (message.has_draft and " · KIP-82 draft" or "")
-    .. (malformed and " [Malformed]" or (failure or message.undecoded) and " [Not fully decoded]" or "")
+  if not message.collected then return "" end
+  local malformed = message.malformed or (failure and not failure.kind)
+  local has_records = message.has_record_field and WITH_RECORDS[message_name(message)]
+  return (message.cut and " [incomplete]" or "")
+    .. (malformed and " [Malformed]" or not message.cut and (failure or message.undecoded) and NOT_DECODED or "")
+    .. errors.summary(message) .. (message.api and info.of(message, message.collected[1]) or "")
+    .. counted(message, has_records and not (malformed or message.undecoded))
+    .. (message.has_draft and " · KIP-82 draft" or "")
 end
 
 local function title_of(exchange, side)
@@ -5614,13 +6052,14 @@ function messages.response(message, tree, exchange, step)
   end
   local title = title_of(exchange, "Response")
   append_title(message, tree, title)
-  local info = (ns and "%s (id %d, %.2f ms)" or "%s (id %d)"):format(title, exchange.id, ns and ns / 1e6)
+  local ms = ns and ns >= 0 and math.floor((ns + 5000) / 10000) / 100
+  local text = (ms and "%s (id %d, %.2f ms)" or "%s (id %d)"):format(title, exchange.id, ms)
     .. read_body(message, tree, exchange)
   if ns and message.tally then response_times.count(message, exchange, ns) end
-  return info
+  return text
 end
 
-function messages.token(message, tree)
+function messages.token(message, tree, exchange)
   local at = message.start + 4
   begin(message, tree)
   if message.redacts then
@@ -5628,7 +6067,8 @@ function messages.token(message, tree)
   else
     add(tree, fields.sasl_token, message.tvb, at, math.min(message.stop, #message.data) - at)
   end
-  return "SASL token"
+  local who = login.describe(exchange.mechanism, message.cut and "" or message.data:sub(at + 1, message.stop))
+  return "SASL token" .. (who ~= "" and " · " .. who or "")
 end
 
 return messages
@@ -8295,7 +8735,7 @@ end
 local function new_message(packet, step, tvb, data, at, stop, budget)
   -- Naming the later members spares the table from growing.
   return { tvb = tvb, data = data, start = at, at = at, stop = stop, cut = stop > #data, packet = packet.number,
-    redacts = not settings.show_secrets, learns = not packet.visited, budget = budget, topics = {}, errors = {},
+    redacts = not settings.show_secrets, learns = not packet.visited, budget = budget, errors = {},
     sensitive = {}, records = 0, aborted = 0, hidden = 0, tally = step and statistics.new_tally(packet.number, step),
     pinfo = packet.pinfo, api = false, version = 0, flexible = false, connection = false }
 end
@@ -8316,7 +8756,7 @@ local function show_message(reading, step, message, tree)
     step.precedes_fetch = not step.exchange.key and (message.stop < #message.data or message.tvb:offset() == 0)
       and boundaries.awaits_records(connection) or nil
   elseif connection then
-    step.exchange = { protocol_type = connection.protocol_type }
+    step.exchange = { protocol_type = connection.protocol_type, mechanism = connection.mechanism }
   end
   message.connection, message.is_late = connection, reading.is_late
   local exchange = step.exchange
@@ -8332,7 +8772,7 @@ local function show_message(reading, step, message, tree)
   reading.has_records, reading.is_sound = message.records > 0, message.is_sound
   if step.kind == "request" then
     connection.client_id, connection.first_request = exchange.client_id or "", connection.first_request or packet.number
-    connection.protocol_type = exchange.protocol_type
+    connection.protocol_type, connection.mechanism = exchange.protocol_type, exchange.mechanism
     connection.sasl = exchange.api and exchange.api.name == "SaslHandshake" and exchange.version == 0
     pairing.add_request(connection, step, packet, reading.is_late)
     if reading.is_late then stream.note_late(connection, step, packet) end
@@ -8637,7 +9077,11 @@ local function learn(id, name)
 end
 
 function topics.set_name(message, scope, name)
-  message.topic, message.topics[#message.topics + 1], scope.label = name, name, name
+  message.topic, scope.label = name, name
+end
+
+function topics.name_of(id)
+  return names[id]
 end
 
 -- Call this at the end of a struct that has a `topic_id`, because the name may follow the id.
@@ -8645,11 +9089,10 @@ function topics.finish(message, tree, scope)
   local id = scope.topic_id
   if (scope.topic or "") ~= "" then
     if message.learns and id ~= METADATA_ID then learn(id, scope.topic) end
-    if scope.unnamed then message.topics[scope.unnamed] = scope.topic end
   elseif names[id] then
     items.hidden(tree, legacy.topic_name, message.tvb, scope.id_at, 16, names[id])
   end
-  scope.topic_id, scope.unnamed = nil, nil
+  scope.topic_id = nil
 end
 
 function topics.read_id(message, tree, scope, at)
@@ -8661,8 +9104,7 @@ function topics.read_id(message, tree, scope, at)
     topics.set_name(message, scope, names[id])
     items.generated(tree, fields.topic, message.tvb, at, 16, names[id])
   else
-    scope.unnamed, scope.label = #message.topics + 1, scope.label or bytes.uuid(id)
-    message.topics[scope.unnamed] = bytes.uuid(id)
+    scope.label = scope.label or bytes.uuid(id)
   end
 end
 
@@ -9340,6 +9782,7 @@ local add, hidden, set_text, take = items.add, items.hidden, items.set_text, cur
 local values = {}
 
 local ENVELOPE, LONGEST_STRING = 58, 32767
+local GROUP_KEY, TRANSACTION_KEY = 0, 1
 
 -- Returns the last item.
 local function add_aliases(tree, row, tvb, at, size, value)
@@ -9348,6 +9791,10 @@ local function add_aliases(tree, row, tvb, at, size, value)
     item = (alias.type == "ABSOLUTE_TIME" and items.hidden_time or hidden)(tree, alias.field, tvb, at, size, value)
   end
   return item
+end
+
+local function add_short_names(tree, row, tvb, at, size, value)
+  for _, field in ipairs(row.short_fields) do hidden(tree, field, tvb, at, size, value) end
 end
 
 function values.remark_on_null(message, tree, row)
@@ -9367,7 +9814,9 @@ local function add_fixed(message, tree, row, scope, at)
   local tvb, size = message.tvb, row.size
   local text = row.type == "uuid" and bytes.uuid(message.data:sub(at + 1, at + size)) or nil
   -- Wireshark would read the port of a signed alias as negative.
-  local alias = add_aliases(tree, row, tvb, at, size, row.type == "uint16" and tvb(at, size):uint() or nil)
+  local unsigned = row.type == "uint16" and tvb(at, size):uint() or nil
+  add_short_names(tree, row, tvb, at, size, unsigned)
+  local alias = add_aliases(tree, row, tvb, at, size, unsigned)
   local item = add(tree, row.field, tvb, at, size, text)
   if row.mark == "topicId" then
     items.show_instead(item, hidden(tree, fields.topic_id, tvb, at, size, text))
@@ -9422,9 +9871,9 @@ end
 for name in ("bool int8 int16 uint16 int32 uint32 int64 float64 uuid"):gmatch("%S+") do values[name] = read_fixed end
 
 -- The type of a coordinator's key follows the key from version 1 on, and comes first from version 4 on.
-local function is_group_key(message, scope)
+local function key_type_of(message, scope)
   local type_at = message.version >= 4 and scope.at or message.at
-  return message.version == 0 or message.data:byte(type_at + 1) == 0
+  return message.version == 0 and GROUP_KEY or message.data:byte(type_at + 1)
 end
 
 function values.string(message, tree, row, scope)
@@ -9455,7 +9904,11 @@ function values.string(message, tree, row, scope)
   local item = is_wanted and add(tree, row.field, tvb, at, size, text)
   if role == "transactionalId" then message.transactional_id = text end
   if role == "protocolType" then message.protocol_type = text end
-  if role == "coordinatorKey" and is_group_key(message, scope) then role = "group" end
+  if role == "mechanism" then message.mechanism = text end
+  if is_wanted then add_short_names(tree, row, tvb, at, size, text) end
+  local key_type = role == "coordinatorKey" and key_type_of(message, scope)
+  if key_type == GROUP_KEY then role = "group" end
+  if key_type == TRANSACTION_KEY then hidden(tree, fields.transactional_id, tvb, at, size, text) end
   if role == "topic" then
     scope.topic = text
     topics.set_name(message, scope, text)
@@ -9498,6 +9951,7 @@ function values.records(message, tree, row, scope)
   message.aborted_list = false
   if size < 0 then return set_text(add(tree, row.field, message.tvb, at, 0, 0), row.label, ": null") end
   if at + size <= message.stop then
+    message.has_record_field = true
     local stop = math.min(at + size, #message.data)
     local has_secrets = message.redacts and message.topic == secrets.METADATA_TOPIC
     -- Of the pieces of a snapshot, only the first begins with a batch.
@@ -9922,11 +10376,39 @@ end
 
 function modules.schema()
 local schema = { apis = {}, enums = {}, errors = {}, severities = {}, secret_records = {} }
-schema.consumer = {}
+schema.consumer, schema.retriable = {}, {}
+schema.short_names = {
+  { name = "offset", label = "Offset", type = "int64", help = "Any offset of a record or in a message, except a log's start offset and last stable offset" },
+  { name = "high_watermark", label = "High Watermark", type = "int64", help = "A partition's high watermark, in any message" },
+  { name = "log_start_offset", label = "Log Start Offset", type = "int64", help = "A log's first offset, in any message" },
+  { name = "last_stable_offset", label = "Last Stable Offset", type = "int64", help = "Where open transactions begin" },
+  { name = "member_id", label = "Member ID", type = "string", help = "A group's member or leader, in any message" },
+  { name = "group_instance_id", label = "Group Instance ID", type = "string", help = "Name of a static member" },
+  { name = "generation", label = "Generation", type = "int32", help = "A generation or member epoch, in any message" },
+  { name = "member_epoch", label = "Member Epoch", type = "int32", help = "A member epoch of KIP-848" },
+  { name = "protocol_type", label = "Protocol Type", type = "string", help = "A group's protocol type, such as consumer" },
+  { name = "protocol_name", label = "Protocol Name", type = "string", help = "A classic group's protocol, such as range" },
+  { name = "transactional_id", label = "Transactional ID", type = "string", help = "A transactional id, in any message" },
+  { name = "committed", label = "Committed", type = "bool", help = "False if a transaction is aborted" },
+  { name = "producer_id", label = "Producer ID", type = "int64", help = "A producer id, of a batch or in any message" },
+  { name = "producer_epoch", label = "Producer Epoch", type = "int32", help = "A producer epoch, of a batch or in any message" },
+  { name = "acks", label = "Acks", type = "int32", help = "The acknowledgements that a Produce request asks for" },
+  { name = "isolation_level", label = "Isolation Level", type = "int32", help = "0 is read_uncommitted, and 1 read_committed" },
+  { name = "leader_id", label = "Leader ID", type = "int32", help = "A partition's leader, in any message" },
+  { name = "host", label = "Host", type = "string", help = "A broker's host, in any message" },
+  { name = "port", label = "Port", type = "int32", help = "A broker's port, in any message" },
+  { name = "cluster_id", label = "Cluster ID", type = "string", help = "A cluster id, in any message" },
+  { name = "sasl_mechanism", label = "SASL Mechanism", type = "string", help = "A mechanism in a SaslHandshake" },
+  { name = "config_name", label = "Config Name", type = "string", help = "Name of a config, in any message" },
+  { name = "error_message", label = "Error Message", type = "string", help = "The broker's reason for an error" },
+  { name = "throttle_time", label = "Throttle Time (ms)", type = "int32", help = "How long the broker throttles the client" },
+}
 schema.apis[0] = { name = "Produce", last = 13, flexible = 9 }
-schema.apis[0].request = { fields = {
-  { name = "transactionalId", type = "string", first = 3, last = 13, nullable = 3, mark = "transactionalId" },
-  { name = "acks", type = "int16", first = 0, last = 13, mark = "acks", enum = "Acks" },
+schema.apis[0].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "transactionalId", before = "transaction " }, { form = "topics", paths = "topicData", parts = { { form = "topic", paths = "topicId,name" }, { form = "partitions", paths = "partitionData.index", before = " " }, } }, },
+  fields = {
+  { name = "transactionalId", type = "string", first = 3, last = 13, nullable = 3, mark = "transactionalId", short_names = { "transactional_id", }, in_row = true },
+  { name = "acks", type = "int16", first = 0, last = 13, mark = "acks", enum = "Acks", short_names = { "acks", } },
   { name = "timeoutMs", type = "int32", first = 0, last = 13 },
   { name = "topicData", type = "struct", first = 0, last = 13, array = true, fields = {
     { name = "topicId", type = "uuid", first = 13, last = 13, mark = "topicId" },
@@ -9937,47 +10419,51 @@ schema.apis[0].request = { fields = {
     } },
   } },
 } }
-schema.apis[0].response = { fields = {
+schema.apis[0].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "responses", parts = { { form = "topic", paths = "topicId,name" }, { form = "partitions", paths = "partitionResponses.index", before = " ", argument = "baseOffset" }, } }, { form = "reason", paths = "responses.partitionResponses.recordErrors.batchIndexErrorMessage,responses.partitionResponses.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
   { name = "responses", type = "struct", first = 0, last = 13, array = true, fields = {
     { name = "topicId", type = "uuid", first = 13, last = 13, mark = "topicId" },
     { name = "name", type = "string", first = 0, last = 12, mark = "topic" },
     { name = "partitionResponses", type = "struct", first = 0, last = 13, array = true, fields = {
       { name = "index", type = "int32", first = 0, last = 13, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 13, mark = "error" },
-      { name = "baseOffset", type = "int64", first = 0, last = 13, mark = "offset" },
+      { name = "baseOffset", type = "int64", first = 0, last = 13, mark = "offset", short_names = { "offset", }, in_row = true },
       { name = "logAppendTimeMs", type = "int64", first = 2, last = 13 },
-      { name = "logStartOffset", type = "int64", first = 5, last = 13 },
+      { name = "logStartOffset", type = "int64", first = 5, last = 13, short_names = { "log_start_offset", } },
       { name = "recordErrors", type = "struct", first = 8, last = 13, array = true, fields = {
         { name = "batchIndex", type = "int32", first = 8, last = 13 },
-        { name = "batchIndexErrorMessage", type = "string", first = 8, last = 13, free_text = true, nullable = 8 },
+        { name = "batchIndexErrorMessage", type = "string", first = 8, last = 13, free_text = true, nullable = 8, short_names = { "error_message", } },
       } },
-      { name = "errorMessage", type = "string", first = 8, last = 13, free_text = true, nullable = 8 },
+      { name = "errorMessage", type = "string", first = 8, last = 13, free_text = true, nullable = 8, short_names = { "error_message", } },
       { name = "currentLeader", type = "struct", first = 10, last = 13, tag = 0, tagged = 10, fields = {
-        { name = "leaderId", type = "int32", first = 10, last = 13 },
+        { name = "leaderId", type = "int32", first = 10, last = 13, short_names = { "leader_id", } },
         { name = "leaderEpoch", type = "int32", first = 10, last = 13 },
       } },
     } },
   } },
-  { name = "throttleTimeMs", type = "int32", first = 1, last = 13, mark = "throttle" },
+  { name = "throttleTimeMs", type = "int32", first = 1, last = 13, mark = "throttle", short_names = { "throttle_time", } },
   { name = "nodeEndpoints", type = "struct", first = 10, last = 13, array = true, tag = 0, tagged = 10, fields = {
     { name = "nodeId", type = "int32", first = 10, last = 13, mark = "brokerId" },
-    { name = "host", type = "string", first = 10, last = 13, mark = "host" },
-    { name = "port", type = "int32", first = 10, last = 13, mark = "port" },
+    { name = "host", type = "string", first = 10, last = 13, mark = "host", short_names = { "host", } },
+    { name = "port", type = "int32", first = 10, last = 13, mark = "port", short_names = { "port", } },
     { name = "rack", type = "string", first = 10, last = 13, nullable = 10 },
   } },
 } }
 schema.apis[1] = { name = "Fetch", last = 18, flexible = 12 }
-schema.apis[1].request = { fields = {
-  { name = "clusterId", type = "string", first = 12, last = 18, tag = 0, tagged = 12, nullable = 12, mark = "clusterId" },
+schema.apis[1].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "number", paths = "replicaId,replicaState.replicaId", before = "replica " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicId,topic" }, { form = "partitions", paths = "partitions.partition", before = " ", argument = "fetchOffset" }, } }, { form = "topics", paths = "forgottenTopicsData", before = "forgets ", parts = { { form = "topic", paths = "topicId,topic" }, { form = "partitions", paths = "partitions", before = " " }, } }, },
+  fields = {
+  { name = "clusterId", type = "string", first = 12, last = 18, tag = 0, tagged = 12, nullable = 12, mark = "clusterId", short_names = { "cluster_id", } },
   { name = "replicaState", type = "struct", first = 15, last = 18, tag = 1, tagged = 15, fields = {
-    { name = "replicaId", type = "int32", first = 15, last = 18 },
+    { name = "replicaId", type = "int32", first = 15, last = 18, in_row = true },
     { name = "replicaEpoch", type = "int64", first = 15, last = 18 },
   } },
-  { name = "replicaId", type = "int32", first = 0, last = 14, enum = "ReplicaId" },
+  { name = "replicaId", type = "int32", first = 0, last = 14, enum = "ReplicaId", in_row = true },
   { name = "maxWaitMs", type = "int32", first = 0, last = 18, mark = "maxWait" },
   { name = "minBytes", type = "int32", first = 0, last = 18, mark = "minBytes" },
   { name = "maxBytes", type = "int32", first = 3, last = 18 },
-  { name = "isolationLevel", type = "int8", first = 4, last = 18, enum = "IsolationLevel" },
+  { name = "isolationLevel", type = "int8", first = 4, last = 18, enum = "IsolationLevel", short_names = { "isolation_level", } },
   { name = "sessionId", type = "int32", first = 7, last = 18, mark = "sessionId" },
   { name = "sessionEpoch", type = "int32", first = 7, last = 18, mark = "sessionEpoch", enum = "FetchSessionEpoch" },
   { name = "topics", type = "struct", first = 0, last = 18, array = true, fields = {
@@ -9986,12 +10472,12 @@ schema.apis[1].request = { fields = {
     { name = "partitions", type = "struct", first = 0, last = 18, array = true, fields = {
       { name = "partition", type = "int32", first = 0, last = 18, mark = "partition" },
       { name = "currentLeaderEpoch", type = "int32", first = 9, last = 18 },
-      { name = "fetchOffset", type = "int64", first = 0, last = 18 },
+      { name = "fetchOffset", type = "int64", first = 0, last = 18, short_names = { "offset", }, in_row = true },
       { name = "lastFetchedEpoch", type = "int32", first = 12, last = 18 },
-      { name = "logStartOffset", type = "int64", first = 5, last = 18 },
+      { name = "logStartOffset", type = "int64", first = 5, last = 18, short_names = { "log_start_offset", } },
       { name = "partitionMaxBytes", type = "int32", first = 0, last = 18 },
       { name = "replicaDirectoryId", type = "uuid", first = 17, last = 18, tag = 0, tagged = 17 },
-      { name = "highWatermark", type = "int64", first = 18, last = 18, tag = 1, tagged = 18 },
+      { name = "highWatermark", type = "int64", first = 18, last = 18, tag = 1, tagged = 18, short_names = { "offset", "high_watermark", } },
     } },
   } },
   { name = "forgottenTopicsData", type = "struct", first = 7, last = 18, array = true, fields = {
@@ -10001,8 +10487,10 @@ schema.apis[1].request = { fields = {
   } },
   { name = "rackId", type = "string", first = 11, last = 18 },
 } }
-schema.apis[1].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 1, last = 18, mark = "throttle" },
+schema.apis[1].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "responses", parts = { { form = "topic", paths = "topicId,topic" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 1, last = 18, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 7, last = 18, mark = "error" },
   { name = "sessionId", type = "int32", first = 7, last = 18, mark = "sessionId" },
   { name = "responses", type = "struct", first = 0, last = 18, array = true, fields = {
@@ -10011,24 +10499,24 @@ schema.apis[1].response = { fields = {
     { name = "partitions", type = "struct", first = 0, last = 18, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 18, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 18, mark = "error" },
-      { name = "highWatermark", type = "int64", first = 0, last = 18 },
-      { name = "lastStableOffset", type = "int64", first = 4, last = 18 },
-      { name = "logStartOffset", type = "int64", first = 5, last = 18 },
+      { name = "highWatermark", type = "int64", first = 0, last = 18, short_names = { "offset", "high_watermark", }, in_row = true },
+      { name = "lastStableOffset", type = "int64", first = 4, last = 18, short_names = { "last_stable_offset", } },
+      { name = "logStartOffset", type = "int64", first = 5, last = 18, short_names = { "log_start_offset", } },
       { name = "divergingEpoch", type = "struct", first = 12, last = 18, tag = 0, tagged = 12, fields = {
         { name = "epoch", type = "int32", first = 12, last = 18 },
-        { name = "endOffset", type = "int64", first = 12, last = 18 },
+        { name = "endOffset", type = "int64", first = 12, last = 18, short_names = { "offset", } },
       } },
       { name = "currentLeader", type = "struct", first = 12, last = 18, tag = 1, tagged = 12, fields = {
-        { name = "leaderId", type = "int32", first = 12, last = 18 },
+        { name = "leaderId", type = "int32", first = 12, last = 18, short_names = { "leader_id", } },
         { name = "leaderEpoch", type = "int32", first = 12, last = 18 },
       } },
       { name = "snapshotId", type = "struct", first = 12, last = 18, tag = 2, tagged = 12, fields = {
-        { name = "endOffset", type = "int64", first = 12, last = 18 },
+        { name = "endOffset", type = "int64", first = 12, last = 18, short_names = { "offset", } },
         { name = "epoch", type = "int32", first = 12, last = 18 },
       } },
       { name = "abortedTransactions", type = "struct", first = 4, last = 18, array = true, nullable = 4, fields = {
-        { name = "producerId", type = "int64", first = 4, last = 18, mark = "producerId" },
-        { name = "firstOffset", type = "int64", first = 4, last = 18 },
+        { name = "producerId", type = "int64", first = 4, last = 18, mark = "producerId", short_names = { "producer_id", } },
+        { name = "firstOffset", type = "int64", first = 4, last = 18, short_names = { "offset", } },
       } },
       { name = "preferredReadReplica", type = "int32", first = 11, last = 18 },
       { name = "records", type = "records", first = 0, last = 18, nullable = 0 },
@@ -10036,42 +10524,48 @@ schema.apis[1].response = { fields = {
   } },
   { name = "nodeEndpoints", type = "struct", first = 16, last = 18, array = true, tag = 0, tagged = 16, fields = {
     { name = "nodeId", type = "int32", first = 16, last = 18, mark = "brokerId" },
-    { name = "host", type = "string", first = 16, last = 18, mark = "host" },
-    { name = "port", type = "int32", first = 16, last = 18, mark = "port" },
+    { name = "host", type = "string", first = 16, last = 18, mark = "host", short_names = { "host", } },
+    { name = "port", type = "int32", first = 16, last = 18, mark = "port", short_names = { "port", } },
     { name = "rack", type = "string", first = 16, last = 18, nullable = 16 },
   } },
 } }
 schema.apis[2] = { name = "ListOffsets", last = 11, flexible = 6 }
-schema.apis[2].request = { fields = {
+schema.apis[2].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "partitions.partitionIndex", before = " ", argument = "timestamp" }, } }, },
+  fields = {
   { name = "replicaId", type = "int32", first = 0, last = 11, enum = "ReplicaId" },
-  { name = "isolationLevel", type = "int8", first = 2, last = 11, enum = "IsolationLevel" },
+  { name = "isolationLevel", type = "int8", first = 2, last = 11, enum = "IsolationLevel", short_names = { "isolation_level", } },
   { name = "topics", type = "struct", first = 0, last = 11, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 11, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 11, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 11, mark = "partition" },
       { name = "currentLeaderEpoch", type = "int32", first = 4, last = 11 },
-      { name = "timestamp", type = "int64", first = 0, last = 11, enum = "ListOffsetsTimestamp" },
+      { name = "timestamp", type = "int64", first = 0, last = 11, enum = "ListOffsetsTimestamp", in_row = true },
       { name = "maxNumOffsets", type = "int32", first = 0, last = 0 },
     } },
   } },
   { name = "timeoutMs", type = "int32", first = 10, last = 11 },
 } }
-schema.apis[2].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 2, last = 11, mark = "throttle" },
+schema.apis[2].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "partitions.partitionIndex", before = " ", argument = "offset" }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 2, last = 11, mark = "throttle", short_names = { "throttle_time", } },
   { name = "topics", type = "struct", first = 0, last = 11, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 11, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 11, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 11, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 11, mark = "error" },
       { name = "timestamp", type = "int64", first = 1, last = 11 },
-      { name = "offset", type = "int64", first = 1, last = 11 },
+      { name = "offset", type = "int64", first = 1, last = 11, short_names = { "offset", }, in_row = true },
       { name = "leaderEpoch", type = "int32", first = 4, last = 11 },
-      { name = "oldStyleOffsets", type = "int64", first = 0, last = 0, array = true },
+      { name = "oldStyleOffsets", type = "int64", first = 0, last = 0, array = true, short_names = { "offset", } },
     } },
   } },
 } }
 schema.apis[3] = { name = "Metadata", last = 13, flexible = 9 }
-schema.apis[3].request = { fields = {
+schema.apis[3].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "null", paths = "topics", argument = "all topics" }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicId,name" }, { form = "partitions", paths = "", before = " " }, } }, },
+  fields = {
   { name = "topics", type = "struct", first = 0, last = 13, array = true, nullable = 1, fields = {
     { name = "topicId", type = "uuid", first = 10, last = 13, mark = "topicId" },
     { name = "name", type = "string", first = 0, last = 13, nullable = 10, mark = "topic" },
@@ -10080,15 +10574,17 @@ schema.apis[3].request = { fields = {
   { name = "includeClusterAuthorizedOperations", type = "bool", first = 8, last = 10 },
   { name = "includeTopicAuthorizedOperations", type = "bool", first = 8, last = 13 },
 } }
-schema.apis[3].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 3, last = 13, mark = "throttle" },
+schema.apis[3].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "count", paths = "brokers", argument = "broker" }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "name,topicId" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 3, last = 13, mark = "throttle", short_names = { "throttle_time", } },
   { name = "brokers", type = "struct", first = 0, last = 13, array = true, fields = {
     { name = "nodeId", type = "int32", first = 0, last = 13, mark = "brokerId" },
-    { name = "host", type = "string", first = 0, last = 13, mark = "host" },
-    { name = "port", type = "int32", first = 0, last = 13, mark = "port" },
+    { name = "host", type = "string", first = 0, last = 13, mark = "host", short_names = { "host", }, in_row = true },
+    { name = "port", type = "int32", first = 0, last = 13, mark = "port", short_names = { "port", }, in_row = true },
     { name = "rack", type = "string", first = 1, last = 13, nullable = 1 },
   } },
-  { name = "clusterId", type = "string", first = 2, last = 13, nullable = 2, mark = "clusterId" },
+  { name = "clusterId", type = "string", first = 2, last = 13, nullable = 2, mark = "clusterId", short_names = { "cluster_id", } },
   { name = "controllerId", type = "int32", first = 1, last = 13 },
   { name = "topics", type = "struct", first = 0, last = 13, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 13, mark = "error" },
@@ -10098,7 +10594,7 @@ schema.apis[3].response = { fields = {
     { name = "partitions", type = "struct", first = 0, last = 13, array = true, fields = {
       { name = "errorCode", type = "int16", first = 0, last = 13, mark = "error" },
       { name = "partitionIndex", type = "int32", first = 0, last = 13, mark = "partition" },
-      { name = "leaderId", type = "int32", first = 0, last = 13 },
+      { name = "leaderId", type = "int32", first = 0, last = 13, short_names = { "leader_id", }, in_row = true },
       { name = "leaderEpoch", type = "int32", first = 7, last = 13 },
       { name = "replicaNodes", type = "int32", first = 0, last = 13, array = true },
       { name = "isrNodes", type = "int32", first = 0, last = 13, array = true },
@@ -10110,7 +10606,9 @@ schema.apis[3].response = { fields = {
   { name = "clusterAuthorizedOperations", type = "int32", first = 8, last = 10 },
 } }
 schema.apis[4] = { name = "LeaderAndIsr", last = 7, flexible = 4 }
-schema.apis[4].request = { fields = {
+schema.apis[4].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topicStates,ungroupedPartitionStates", parts = { { form = "topic", paths = "topicName,topicId" }, { form = "partitions", paths = "partitionStates.partitionIndex,partitionIndex", before = " " }, } }, },
+  fields = {
   { name = "controllerId", type = "int32", first = 0, last = 7 },
   { name = "isKRaftController", type = "bool", first = 7, last = 7 },
   { name = "controllerEpoch", type = "int32", first = 0, last = 7 },
@@ -10122,7 +10620,7 @@ schema.apis[4].request = { fields = {
     { name = "partitionStates", type = "struct", first = 2, last = 7, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 2, last = 7, mark = "partition" },
       { name = "controllerEpoch", type = "int32", first = 2, last = 7 },
-      { name = "leader", type = "int32", first = 2, last = 7 },
+      { name = "leader", type = "int32", first = 2, last = 7, short_names = { "leader_id", } },
       { name = "leaderEpoch", type = "int32", first = 2, last = 7 },
       { name = "isr", type = "int32", first = 2, last = 7, array = true },
       { name = "partitionEpoch", type = "int32", first = 2, last = 7 },
@@ -10137,7 +10635,7 @@ schema.apis[4].request = { fields = {
     { name = "topicName", type = "string", first = 0, last = 1, mark = "topic" },
     { name = "partitionIndex", type = "int32", first = 0, last = 1, mark = "partition" },
     { name = "controllerEpoch", type = "int32", first = 0, last = 1 },
-    { name = "leader", type = "int32", first = 0, last = 1 },
+    { name = "leader", type = "int32", first = 0, last = 1, short_names = { "leader_id", } },
     { name = "leaderEpoch", type = "int32", first = 0, last = 1 },
     { name = "isr", type = "int32", first = 0, last = 1, array = true },
     { name = "partitionEpoch", type = "int32", first = 0, last = 1 },
@@ -10146,11 +10644,13 @@ schema.apis[4].request = { fields = {
   } },
   { name = "liveLeaders", type = "struct", first = 0, last = 7, array = true, fields = {
     { name = "brokerId", type = "int32", first = 0, last = 7, mark = "brokerId" },
-    { name = "hostName", type = "string", first = 0, last = 7, mark = "host" },
-    { name = "port", type = "int32", first = 0, last = 7, mark = "port" },
+    { name = "hostName", type = "string", first = 0, last = 7, mark = "host", short_names = { "host", } },
+    { name = "port", type = "int32", first = 0, last = 7, mark = "port", short_names = { "port", } },
   } },
 } }
-schema.apis[4].response = { fields = {
+schema.apis[4].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics,partitionErrors", parts = { { form = "topic", paths = "topicId,topicName" }, { form = "partitions", paths = "partitionErrors.partitionIndex,partitionIndex", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
   { name = "errorCode", type = "int16", first = 0, last = 7, mark = "error" },
   { name = "topics", type = "struct", first = 5, last = 7, array = true, fields = {
     { name = "topicId", type = "uuid", first = 5, last = 7, mark = "topicId" },
@@ -10166,7 +10666,9 @@ schema.apis[4].response = { fields = {
   } },
 } }
 schema.apis[5] = { name = "StopReplica", last = 4, flexible = 2 }
-schema.apis[5].request = { fields = {
+schema.apis[5].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topicStates,topics,ungroupedPartitions", parts = { { form = "topic", paths = "topicName,name" }, { form = "partitions", paths = "partitionStates.partitionIndex,partitionIndexes,partitionIndex", before = " " }, } }, },
+  fields = {
   { name = "controllerId", type = "int32", first = 0, last = 4 },
   { name = "isKRaftController", type = "bool", first = 4, last = 4 },
   { name = "controllerEpoch", type = "int32", first = 0, last = 4 },
@@ -10189,7 +10691,9 @@ schema.apis[5].request = { fields = {
     { name = "partitionIndex", type = "int32", first = 0, last = 0, mark = "partition" },
   } },
 } }
-schema.apis[5].response = { fields = {
+schema.apis[5].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "partitionErrors", parts = { { form = "topic", paths = "topicName" }, { form = "partitions", paths = "partitionIndex", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
   { name = "errorCode", type = "int16", first = 0, last = 4, mark = "error" },
   { name = "partitionErrors", type = "struct", first = 0, last = 4, array = true, fields = {
     { name = "topicName", type = "string", first = 0, last = 4, mark = "topic" },
@@ -10198,7 +10702,9 @@ schema.apis[5].response = { fields = {
   } },
 } }
 schema.apis[6] = { name = "UpdateMetadata", last = 8, flexible = 6 }
-schema.apis[6].request = { fields = {
+schema.apis[6].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topicStates,ungroupedPartitionStates", parts = { { form = "topic", paths = "topicName,topicId" }, { form = "partitions", paths = "partitionStates.partitionIndex,partitionIndex", before = " " }, } }, },
+  fields = {
   { name = "controllerId", type = "int32", first = 0, last = 8 },
   { name = "isKRaftController", type = "bool", first = 8, last = 8 },
   { name = "type", type = "int8", first = 8, last = 8, tag = 0, tagged = 8, enum = "ControlRequestType" },
@@ -10210,7 +10716,7 @@ schema.apis[6].request = { fields = {
     { name = "partitionStates", type = "struct", first = 5, last = 8, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 5, last = 8, mark = "partition" },
       { name = "controllerEpoch", type = "int32", first = 5, last = 8 },
-      { name = "leader", type = "int32", first = 5, last = 8 },
+      { name = "leader", type = "int32", first = 5, last = 8, short_names = { "leader_id", } },
       { name = "leaderEpoch", type = "int32", first = 5, last = 8 },
       { name = "isr", type = "int32", first = 5, last = 8, array = true },
       { name = "zkVersion", type = "int32", first = 5, last = 8 },
@@ -10222,7 +10728,7 @@ schema.apis[6].request = { fields = {
     { name = "topicName", type = "string", first = 0, last = 4, mark = "topic" },
     { name = "partitionIndex", type = "int32", first = 0, last = 4, mark = "partition" },
     { name = "controllerEpoch", type = "int32", first = 0, last = 4 },
-    { name = "leader", type = "int32", first = 0, last = 4 },
+    { name = "leader", type = "int32", first = 0, last = 4, short_names = { "leader_id", } },
     { name = "leaderEpoch", type = "int32", first = 0, last = 4 },
     { name = "isr", type = "int32", first = 0, last = 4, array = true },
     { name = "zkVersion", type = "int32", first = 0, last = 4 },
@@ -10232,25 +10738,31 @@ schema.apis[6].request = { fields = {
   { name = "liveBrokers", type = "struct", first = 0, last = 8, array = true, fields = {
     { name = "id", type = "int32", first = 0, last = 8, mark = "brokerId" },
     { name = "endpoints", type = "struct", first = 1, last = 8, array = true, fields = {
-      { name = "port", type = "int32", first = 1, last = 8, mark = "port" },
-      { name = "host", type = "string", first = 1, last = 8, mark = "host" },
+      { name = "port", type = "int32", first = 1, last = 8, mark = "port", short_names = { "port", } },
+      { name = "host", type = "string", first = 1, last = 8, mark = "host", short_names = { "host", } },
       { name = "listener", type = "string", first = 3, last = 8 },
       { name = "securityProtocol", type = "int16", first = 1, last = 8, enum = "SecurityProtocol" },
     } },
     { name = "rack", type = "string", first = 2, last = 8, nullable = 2 },
-    { name = "v0Host", type = "string", first = 0, last = 0, mark = "host" },
-    { name = "v0Port", type = "int32", first = 0, last = 0, mark = "port" },
+    { name = "v0Host", type = "string", first = 0, last = 0, mark = "host", short_names = { "host", } },
+    { name = "v0Port", type = "int32", first = 0, last = 0, mark = "port", short_names = { "port", } },
   } },
 } }
-schema.apis[6].response = { fields = {
+schema.apis[6].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
   { name = "errorCode", type = "int16", first = 0, last = 8, mark = "error" },
 } }
 schema.apis[7] = { name = "ControlledShutdown", last = 3, flexible = 3 }
-schema.apis[7].request = { fields = {
+schema.apis[7].request = {
+  info = { { form = "group", paths = "", before = "group " }, },
+  fields = {
   { name = "brokerId", type = "int32", first = 0, last = 3 },
   { name = "brokerEpoch", type = "int64", first = 2, last = 3 },
 } }
-schema.apis[7].response = { fields = {
+schema.apis[7].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "remainingPartitions", parts = { { form = "topic", paths = "topicName" }, { form = "partitions", paths = "partitionIndex", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
   { name = "errorCode", type = "int16", first = 0, last = 3, mark = "error" },
   { name = "remainingPartitions", type = "struct", first = 0, last = 3, array = true, fields = {
     { name = "topicName", type = "string", first = 0, last = 3, mark = "topic" },
@@ -10258,26 +10770,30 @@ schema.apis[7].response = { fields = {
   } },
 } }
 schema.apis[8] = { name = "OffsetCommit", last = 10, flexible = 8 }
-schema.apis[8].request = { fields = {
+schema.apis[8].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "value", paths = "generationIdOrMemberEpoch", before = "generation " }, { form = "value", paths = "memberId", before = "member " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicId,name" }, { form = "partitions", paths = "partitions.partitionIndex", before = " ", argument = "committedOffset" }, } }, },
+  fields = {
   { name = "groupId", type = "string", first = 0, last = 10, mark = "group" },
-  { name = "generationIdOrMemberEpoch", type = "int32", first = 1, last = 10, mark = "generation" },
-  { name = "memberId", type = "string", first = 1, last = 10, mark = "member" },
-  { name = "groupInstanceId", type = "string", first = 7, last = 10, nullable = 7 },
+  { name = "generationIdOrMemberEpoch", type = "int32", first = 1, last = 10, mark = "generation", short_names = { "generation", "member_epoch", }, in_row = true },
+  { name = "memberId", type = "string", first = 1, last = 10, mark = "member", short_names = { "member_id", }, in_row = true },
+  { name = "groupInstanceId", type = "string", first = 7, last = 10, nullable = 7, short_names = { "group_instance_id", } },
   { name = "retentionTimeMs", type = "int64", first = 2, last = 4 },
   { name = "topics", type = "struct", first = 0, last = 10, array = true, fields = {
     { name = "topicId", type = "uuid", first = 10, last = 10, mark = "topicId" },
     { name = "name", type = "string", first = 0, last = 9, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 10, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 10, mark = "partition" },
-      { name = "committedOffset", type = "int64", first = 0, last = 10 },
+      { name = "committedOffset", type = "int64", first = 0, last = 10, short_names = { "offset", }, in_row = true },
       { name = "committedLeaderEpoch", type = "int32", first = 6, last = 10 },
       { name = "commitTimestamp", type = "int64", first = 1, last = 1 },
       { name = "committedMetadata", type = "string", first = 0, last = 10, nullable = 0 },
     } },
   } },
 } }
-schema.apis[8].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 3, last = 10, mark = "throttle" },
+schema.apis[8].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicId,name" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 3, last = 10, mark = "throttle", short_names = { "throttle_time", } },
   { name = "topics", type = "struct", first = 0, last = 10, array = true, fields = {
     { name = "topicId", type = "uuid", first = 10, last = 10, mark = "topicId" },
     { name = "name", type = "string", first = 0, last = 9, mark = "topic" },
@@ -10288,11 +10804,13 @@ schema.apis[8].response = { fields = {
   } },
 } }
 schema.apis[9] = { name = "OffsetFetch", last = 10, flexible = 6 }
-schema.apis[9].request = { fields = {
+schema.apis[9].request = {
+  info = { { form = "group", paths = "groups.groupId,groupId", before = "group " }, { form = "null", paths = "topics,groups.topics", argument = "all topics" }, { form = "topics", paths = "topics,groups.topics", parts = { { form = "topic", paths = "name,topicId" }, { form = "partitions", paths = "partitionIndexes", before = " " }, } }, },
+  fields = {
   { name = "groups", type = "struct", first = 8, last = 10, array = true, fields = {
     { name = "groupId", type = "string", first = 8, last = 10, mark = "group" },
-    { name = "memberId", type = "string", first = 9, last = 10, nullable = 9, mark = "member" },
-    { name = "memberEpoch", type = "int32", first = 9, last = 10, mark = "generation" },
+    { name = "memberId", type = "string", first = 9, last = 10, nullable = 9, mark = "member", short_names = { "member_id", } },
+    { name = "memberEpoch", type = "int32", first = 9, last = 10, mark = "generation", short_names = { "generation", "member_epoch", } },
     { name = "topics", type = "struct", first = 8, last = 10, array = true, nullable = 8, fields = {
       { name = "topicId", type = "uuid", first = 10, last = 10, mark = "topicId" },
       { name = "name", type = "string", first = 8, last = 9, mark = "topic" },
@@ -10306,8 +10824,10 @@ schema.apis[9].request = { fields = {
   } },
   { name = "requireStable", type = "bool", first = 7, last = 10 },
 } }
-schema.apis[9].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 3, last = 10, mark = "throttle" },
+schema.apis[9].response = {
+  info = { { form = "group", paths = "groups.groupId", before = "group " }, { form = "topics", paths = "topics,groups.topics", parts = { { form = "topic", paths = "name,topicId" }, { form = "partitions", paths = "partitions.partitionIndex", before = " ", argument = "committedOffset" }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 3, last = 10, mark = "throttle", short_names = { "throttle_time", } },
   { name = "groups", type = "struct", first = 8, last = 10, array = true, fields = {
     { name = "groupId", type = "string", first = 8, last = 10, mark = "group" },
     { name = "topics", type = "struct", first = 8, last = 10, array = true, fields = {
@@ -10315,7 +10835,7 @@ schema.apis[9].response = { fields = {
       { name = "name", type = "string", first = 8, last = 9, mark = "topic" },
       { name = "partitions", type = "struct", first = 8, last = 10, array = true, fields = {
         { name = "partitionIndex", type = "int32", first = 8, last = 10, mark = "partition" },
-        { name = "committedOffset", type = "int64", first = 8, last = 10 },
+        { name = "committedOffset", type = "int64", first = 8, last = 10, short_names = { "offset", }, in_row = true },
         { name = "committedLeaderEpoch", type = "int32", first = 8, last = 10 },
         { name = "metadata", type = "string", first = 8, last = 10, nullable = 8 },
         { name = "errorCode", type = "int16", first = 8, last = 10, mark = "error" },
@@ -10327,7 +10847,7 @@ schema.apis[9].response = { fields = {
     { name = "name", type = "string", first = 0, last = 7, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 7, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 7, mark = "partition" },
-      { name = "committedOffset", type = "int64", first = 0, last = 7 },
+      { name = "committedOffset", type = "int64", first = 0, last = 7, short_names = { "offset", }, in_row = true },
       { name = "committedLeaderEpoch", type = "int32", first = 5, last = 7 },
       { name = "metadata", type = "string", first = 0, last = 7, nullable = 0 },
       { name = "errorCode", type = "int16", first = 0, last = 7, mark = "error" },
@@ -10336,123 +10856,147 @@ schema.apis[9].response = { fields = {
   { name = "errorCode", type = "int16", first = 2, last = 7, mark = "error" },
 } }
 schema.apis[10] = { name = "FindCoordinator", last = 6, flexible = 3 }
-schema.apis[10].request = { fields = {
-  { name = "key", type = "string", first = 0, last = 3 },
-  { name = "keyType", type = "int8", first = 1, last = 6, enum = "CoordinatorType" },
+schema.apis[10].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "sequence", paths = "", parts = { { form = "value", paths = "keyType" }, { form = "value", paths = "key,coordinatorKeys", before = " " }, } }, },
+  fields = {
+  { name = "key", type = "string", first = 0, last = 3, in_row = true },
+  { name = "keyType", type = "int8", first = 1, last = 6, enum = "CoordinatorType", in_row = true },
   { name = "coordinatorKeys", type = "string", first = 4, last = 6, array = true },
 } }
-schema.apis[10].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 1, last = 6, mark = "throttle" },
+schema.apis[10].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "sequence", paths = "", parts = { { form = "value", paths = "nodeId", before = "broker " }, { form = "value", paths = "host", before = " at " }, { form = "value", paths = "port", before = ":" }, } }, { form = "each", paths = "coordinators", parts = { { form = "value", paths = "nodeId", before = "broker " }, { form = "value", paths = "host", before = " at " }, { form = "value", paths = "port", before = ":" }, } }, { form = "reason", paths = "coordinators.errorMessage,errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 1, last = 6, mark = "throttle", short_names = { "throttle_time", } },
   { name = "coordinators", type = "struct", first = 4, last = 6, array = true, fields = {
     { name = "key", type = "string", first = 4, last = 6 },
-    { name = "nodeId", type = "int32", first = 4, last = 6, mark = "brokerId" },
-    { name = "host", type = "string", first = 4, last = 6, mark = "host" },
-    { name = "port", type = "int32", first = 4, last = 6, mark = "port" },
+    { name = "nodeId", type = "int32", first = 4, last = 6, mark = "brokerId", in_row = true },
+    { name = "host", type = "string", first = 4, last = 6, mark = "host", short_names = { "host", }, in_row = true },
+    { name = "port", type = "int32", first = 4, last = 6, mark = "port", short_names = { "port", }, in_row = true },
     { name = "errorCode", type = "int16", first = 4, last = 6, mark = "error" },
-    { name = "errorMessage", type = "string", first = 4, last = 6, free_text = true, nullable = 4 },
+    { name = "errorMessage", type = "string", first = 4, last = 6, free_text = true, nullable = 4, short_names = { "error_message", } },
   } },
   { name = "errorCode", type = "int16", first = 0, last = 3, mark = "error" },
-  { name = "errorMessage", type = "string", first = 1, last = 3, free_text = true, nullable = 1 },
-  { name = "nodeId", type = "int32", first = 0, last = 3, mark = "brokerId" },
-  { name = "host", type = "string", first = 0, last = 3, mark = "host" },
-  { name = "port", type = "int32", first = 0, last = 3, mark = "port" },
+  { name = "errorMessage", type = "string", first = 1, last = 3, free_text = true, nullable = 1, short_names = { "error_message", } },
+  { name = "nodeId", type = "int32", first = 0, last = 3, mark = "brokerId", in_row = true },
+  { name = "host", type = "string", first = 0, last = 3, mark = "host", short_names = { "host", }, in_row = true },
+  { name = "port", type = "int32", first = 0, last = 3, mark = "port", short_names = { "port", }, in_row = true },
 } }
 schema.apis[11] = { name = "JoinGroup", last = 9, flexible = 6 }
-schema.apis[11].request = { fields = {
+schema.apis[11].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "value", paths = "memberId", before = "member " }, { form = "value", paths = "groupInstanceId", before = "instance " }, { form = "consumer", paths = "protocols.metadata", before = "subscribes to " }, { form = "value", paths = "protocols.name", before = "protocol " }, { form = "value", paths = "reason", before = "\"", after = "\"" }, },
+  fields = {
   { name = "groupId", type = "string", first = 0, last = 9, mark = "group" },
   { name = "sessionTimeoutMs", type = "int32", first = 0, last = 9 },
   { name = "rebalanceTimeoutMs", type = "int32", first = 1, last = 9 },
-  { name = "memberId", type = "string", first = 0, last = 9, mark = "member" },
-  { name = "groupInstanceId", type = "string", first = 5, last = 9, nullable = 5 },
-  { name = "protocolType", type = "string", first = 0, last = 9, mark = "protocolType" },
+  { name = "memberId", type = "string", first = 0, last = 9, mark = "member", short_names = { "member_id", }, in_row = true },
+  { name = "groupInstanceId", type = "string", first = 5, last = 9, nullable = 5, short_names = { "group_instance_id", }, in_row = true },
+  { name = "protocolType", type = "string", first = 0, last = 9, mark = "protocolType", short_names = { "protocol_type", } },
   { name = "protocols", type = "struct", first = 0, last = 9, array = true, fields = {
-    { name = "name", type = "string", first = 0, last = 9, mark = "protocolName" },
+    { name = "name", type = "string", first = 0, last = 9, mark = "protocolName", short_names = { "protocol_name", }, in_row = true },
     { name = "metadata", type = "bytes", first = 0, last = 9, mark = "metadata" },
   } },
   { name = "reason", type = "string", first = 8, last = 9, free_text = true, nullable = 8 },
 } }
-schema.apis[11].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 2, last = 9, mark = "throttle" },
+schema.apis[11].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "generationId", before = "generation " }, { form = "value", paths = "memberId", before = "member " }, { form = "value", paths = "leader", before = "leader " }, { form = "value", paths = "protocolName", before = "protocol " }, { form = "count", paths = "members", argument = "member" }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 2, last = 9, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 9, mark = "error" },
-  { name = "generationId", type = "int32", first = 0, last = 9, mark = "generation" },
-  { name = "protocolType", type = "string", first = 7, last = 9, nullable = 7, mark = "protocolType" },
-  { name = "protocolName", type = "string", first = 0, last = 9, nullable = 7, mark = "protocolName" },
-  { name = "leader", type = "string", first = 0, last = 9, mark = "member" },
+  { name = "generationId", type = "int32", first = 0, last = 9, mark = "generation", short_names = { "generation", }, in_row = true },
+  { name = "protocolType", type = "string", first = 7, last = 9, nullable = 7, mark = "protocolType", short_names = { "protocol_type", } },
+  { name = "protocolName", type = "string", first = 0, last = 9, nullable = 7, mark = "protocolName", short_names = { "protocol_name", }, in_row = true },
+  { name = "leader", type = "string", first = 0, last = 9, mark = "member", short_names = { "member_id", }, in_row = true },
   { name = "skipAssignment", type = "bool", first = 9, last = 9 },
-  { name = "memberId", type = "string", first = 0, last = 9, mark = "member" },
+  { name = "memberId", type = "string", first = 0, last = 9, mark = "member", short_names = { "member_id", }, in_row = true },
   { name = "members", type = "struct", first = 0, last = 9, array = true, fields = {
-    { name = "memberId", type = "string", first = 0, last = 9, mark = "member" },
-    { name = "groupInstanceId", type = "string", first = 5, last = 9, nullable = 5 },
+    { name = "memberId", type = "string", first = 0, last = 9, mark = "member", short_names = { "member_id", } },
+    { name = "groupInstanceId", type = "string", first = 5, last = 9, nullable = 5, short_names = { "group_instance_id", } },
     { name = "metadata", type = "bytes", first = 0, last = 9, mark = "metadata" },
   } },
 } }
 schema.apis[12] = { name = "Heartbeat", last = 4, flexible = 4 }
-schema.apis[12].request = { fields = {
+schema.apis[12].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "value", paths = "generationId", before = "generation " }, { form = "value", paths = "memberId", before = "member " }, },
+  fields = {
   { name = "groupId", type = "string", first = 0, last = 4, mark = "group" },
-  { name = "generationId", type = "int32", first = 0, last = 4, mark = "generation" },
-  { name = "memberId", type = "string", first = 0, last = 4, mark = "member" },
-  { name = "groupInstanceId", type = "string", first = 3, last = 4, nullable = 3 },
+  { name = "generationId", type = "int32", first = 0, last = 4, mark = "generation", short_names = { "generation", }, in_row = true },
+  { name = "memberId", type = "string", first = 0, last = 4, mark = "member", short_names = { "member_id", }, in_row = true },
+  { name = "groupInstanceId", type = "string", first = 3, last = 4, nullable = 3, short_names = { "group_instance_id", } },
 } }
-schema.apis[12].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 1, last = 4, mark = "throttle" },
+schema.apis[12].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 1, last = 4, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 4, mark = "error" },
 } }
 schema.apis[13] = { name = "LeaveGroup", last = 5, flexible = 4 }
-schema.apis[13].request = { fields = {
+schema.apis[13].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "value", paths = "memberId,members.memberId", before = "member " }, { form = "value", paths = "members.groupInstanceId", before = "instance " }, { form = "value", paths = "members.reason", before = "\"", after = "\"" }, },
+  fields = {
   { name = "groupId", type = "string", first = 0, last = 5, mark = "group" },
   { name = "members", type = "struct", first = 3, last = 5, array = true, fields = {
-    { name = "memberId", type = "string", first = 3, last = 5, mark = "member" },
-    { name = "groupInstanceId", type = "string", first = 3, last = 5, nullable = 3 },
+    { name = "memberId", type = "string", first = 3, last = 5, mark = "member", short_names = { "member_id", }, in_row = true },
+    { name = "groupInstanceId", type = "string", first = 3, last = 5, nullable = 3, short_names = { "group_instance_id", }, in_row = true },
     { name = "reason", type = "string", first = 5, last = 5, free_text = true, nullable = 5 },
   } },
-  { name = "memberId", type = "string", first = 0, last = 2, mark = "member" },
+  { name = "memberId", type = "string", first = 0, last = 2, mark = "member", short_names = { "member_id", }, in_row = true },
 } }
-schema.apis[13].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 1, last = 5, mark = "throttle" },
+schema.apis[13].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "members.memberId", before = "member " }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 1, last = 5, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 5, mark = "error" },
   { name = "members", type = "struct", first = 3, last = 5, array = true, fields = {
-    { name = "memberId", type = "string", first = 3, last = 5, mark = "member" },
-    { name = "groupInstanceId", type = "string", first = 3, last = 5, nullable = 3 },
+    { name = "memberId", type = "string", first = 3, last = 5, mark = "member", short_names = { "member_id", }, in_row = true },
+    { name = "groupInstanceId", type = "string", first = 3, last = 5, nullable = 3, short_names = { "group_instance_id", } },
     { name = "errorCode", type = "int16", first = 3, last = 5, mark = "error" },
   } },
 } }
 schema.apis[14] = { name = "SyncGroup", last = 5, flexible = 4 }
-schema.apis[14].request = { fields = {
+schema.apis[14].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "value", paths = "generationId", before = "generation " }, { form = "value", paths = "memberId", before = "member " }, { form = "each", paths = "assignments", before = "assigns ", parts = { { form = "value", paths = "memberId" }, { form = "consumer", paths = "assignment", before = ": ", argument = "nothing" }, } }, },
+  fields = {
   { name = "groupId", type = "string", first = 0, last = 5, mark = "group" },
-  { name = "generationId", type = "int32", first = 0, last = 5, mark = "generation" },
-  { name = "memberId", type = "string", first = 0, last = 5, mark = "member" },
-  { name = "groupInstanceId", type = "string", first = 3, last = 5, nullable = 3 },
-  { name = "protocolType", type = "string", first = 5, last = 5, nullable = 5, mark = "protocolType" },
-  { name = "protocolName", type = "string", first = 5, last = 5, nullable = 5, mark = "protocolName" },
+  { name = "generationId", type = "int32", first = 0, last = 5, mark = "generation", short_names = { "generation", }, in_row = true },
+  { name = "memberId", type = "string", first = 0, last = 5, mark = "member", short_names = { "member_id", }, in_row = true },
+  { name = "groupInstanceId", type = "string", first = 3, last = 5, nullable = 3, short_names = { "group_instance_id", } },
+  { name = "protocolType", type = "string", first = 5, last = 5, nullable = 5, mark = "protocolType", short_names = { "protocol_type", } },
+  { name = "protocolName", type = "string", first = 5, last = 5, nullable = 5, mark = "protocolName", short_names = { "protocol_name", } },
   { name = "assignments", type = "struct", first = 0, last = 5, array = true, fields = {
-    { name = "memberId", type = "string", first = 0, last = 5, mark = "member" },
+    { name = "memberId", type = "string", first = 0, last = 5, mark = "member", short_names = { "member_id", }, in_row = true },
     { name = "assignment", type = "bytes", first = 0, last = 5, mark = "assignment" },
   } },
 } }
-schema.apis[14].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 1, last = 5, mark = "throttle" },
+schema.apis[14].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "consumer", paths = "assignment", before = "assigned ", argument = "nothing" }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 1, last = 5, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 5, mark = "error" },
-  { name = "protocolType", type = "string", first = 5, last = 5, nullable = 5, mark = "protocolType" },
-  { name = "protocolName", type = "string", first = 5, last = 5, nullable = 5, mark = "protocolName" },
+  { name = "protocolType", type = "string", first = 5, last = 5, nullable = 5, mark = "protocolType", short_names = { "protocol_type", } },
+  { name = "protocolName", type = "string", first = 5, last = 5, nullable = 5, mark = "protocolName", short_names = { "protocol_name", } },
   { name = "assignment", type = "bytes", first = 0, last = 5, mark = "assignment" },
 } }
 schema.apis[15] = { name = "DescribeGroups", last = 6, flexible = 5 }
-schema.apis[15].request = { fields = {
+schema.apis[15].request = {
+  info = { { form = "group", paths = "groups", before = "group " }, },
+  fields = {
   { name = "groups", type = "string", first = 0, last = 6, array = true, mark = "group" },
   { name = "includeAuthorizedOperations", type = "bool", first = 3, last = 6 },
 } }
-schema.apis[15].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 1, last = 6, mark = "throttle" },
+schema.apis[15].response = {
+  info = { { form = "group", paths = "groups.groupId", before = "group " }, { form = "value", paths = "groups.groupState" }, { form = "count", paths = "groups.members", argument = "member" }, { form = "reason", paths = "groups.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 1, last = 6, mark = "throttle", short_names = { "throttle_time", } },
   { name = "groups", type = "struct", first = 0, last = 6, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 6, mark = "error" },
-    { name = "errorMessage", type = "string", first = 6, last = 6, free_text = true, nullable = 6 },
+    { name = "errorMessage", type = "string", first = 6, last = 6, free_text = true, nullable = 6, short_names = { "error_message", } },
     { name = "groupId", type = "string", first = 0, last = 6, mark = "group" },
-    { name = "groupState", type = "string", first = 0, last = 6 },
-    { name = "protocolType", type = "string", first = 0, last = 6, mark = "protocolType" },
-    { name = "protocolData", type = "string", first = 0, last = 6, mark = "protocolName" },
+    { name = "groupState", type = "string", first = 0, last = 6, in_row = true },
+    { name = "protocolType", type = "string", first = 0, last = 6, mark = "protocolType", short_names = { "protocol_type", } },
+    { name = "protocolData", type = "string", first = 0, last = 6, mark = "protocolName", short_names = { "protocol_name", } },
     { name = "members", type = "struct", first = 0, last = 6, array = true, fields = {
-      { name = "memberId", type = "string", first = 0, last = 6, mark = "member" },
-      { name = "groupInstanceId", type = "string", first = 4, last = 6, nullable = 4 },
+      { name = "memberId", type = "string", first = 0, last = 6, mark = "member", short_names = { "member_id", } },
+      { name = "groupInstanceId", type = "string", first = 4, last = 6, nullable = 4, short_names = { "group_instance_id", } },
       { name = "clientId", type = "string", first = 0, last = 6 },
       { name = "clientHost", type = "string", first = 0, last = 6 },
       { name = "memberMetadata", type = "bytes", first = 0, last = 6, mark = "metadata" },
@@ -10462,43 +11006,55 @@ schema.apis[15].response = { fields = {
   } },
 } }
 schema.apis[16] = { name = "ListGroups", last = 5, flexible = 3 }
-schema.apis[16].request = { fields = {
+schema.apis[16].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "statesFilter", before = "state " }, { form = "value", paths = "typesFilter", before = "type " }, },
+  fields = {
   { name = "statesFilter", type = "string", first = 4, last = 5, array = true },
   { name = "typesFilter", type = "string", first = 5, last = 5, array = true },
 } }
-schema.apis[16].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 1, last = 5, mark = "throttle" },
+schema.apis[16].response = {
+  info = { { form = "group", paths = "groups.groupId", before = "group " }, { form = "count", paths = "groups", argument = "group" }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 1, last = 5, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 5, mark = "error" },
   { name = "groups", type = "struct", first = 0, last = 5, array = true, fields = {
     { name = "groupId", type = "string", first = 0, last = 5, mark = "group" },
-    { name = "protocolType", type = "string", first = 0, last = 5, mark = "protocolType" },
-    { name = "groupState", type = "string", first = 4, last = 5 },
+    { name = "protocolType", type = "string", first = 0, last = 5, mark = "protocolType", short_names = { "protocol_type", } },
+    { name = "groupState", type = "string", first = 4, last = 5, in_row = true },
     { name = "groupType", type = "string", first = 5, last = 5 },
   } },
 } }
 schema.apis[17] = { name = "SaslHandshake", last = 1, flexible = math.huge }
-schema.apis[17].request = { fields = {
-  { name = "mechanism", type = "string", first = 0, last = 1, mark = "mechanism" },
+schema.apis[17].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "mechanism", before = "mechanism " }, },
+  fields = {
+  { name = "mechanism", type = "string", first = 0, last = 1, mark = "mechanism", short_names = { "sasl_mechanism", }, in_row = true },
 } }
-schema.apis[17].response = { fields = {
+schema.apis[17].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "mechanisms", before = "offers " }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
   { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-  { name = "mechanisms", type = "string", first = 0, last = 1, array = true },
+  { name = "mechanisms", type = "string", first = 0, last = 1, array = true, short_names = { "sasl_mechanism", } },
 } }
 schema.apis[18] = { name = "ApiVersions", last = 5, flexible = 3 }
-schema.apis[18].request = { fields = {
-  { name = "clientSoftwareName", type = "string", first = 3, last = 5, mark = "softwareName" },
-  { name = "clientSoftwareVersion", type = "string", first = 3, last = 5, mark = "softwareVersion" },
-  { name = "clusterId", type = "string", first = 5, last = 5, nullable = 5, mark = "clusterId" },
+schema.apis[18].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "sequence", paths = "", parts = { { form = "value", paths = "clientSoftwareName" }, { form = "value", paths = "clientSoftwareVersion", before = " " }, } }, },
+  fields = {
+  { name = "clientSoftwareName", type = "string", first = 3, last = 5, mark = "softwareName", in_row = true },
+  { name = "clientSoftwareVersion", type = "string", first = 3, last = 5, mark = "softwareVersion", in_row = true },
+  { name = "clusterId", type = "string", first = 5, last = 5, nullable = 5, mark = "clusterId", short_names = { "cluster_id", } },
   { name = "nodeId", type = "int32", first = 5, last = 5 },
 } }
-schema.apis[18].response = { fields = {
+schema.apis[18].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "count", paths = "apiKeys", argument = "API" }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
   { name = "errorCode", type = "int16", first = 0, last = 5, mark = "error" },
   { name = "apiKeys", type = "struct", first = 0, last = 5, array = true, fields = {
     { name = "apiKey", type = "int16", first = 0, last = 5 },
     { name = "minVersion", type = "int16", first = 0, last = 5 },
     { name = "maxVersion", type = "int16", first = 0, last = 5 },
   } },
-  { name = "throttleTimeMs", type = "int32", first = 1, last = 5, mark = "throttle" },
+  { name = "throttleTimeMs", type = "int32", first = 1, last = 5, mark = "throttle", short_names = { "throttle_time", } },
   { name = "supportedFeatures", type = "struct", first = 3, last = 5, array = true, tag = 0, tagged = 3, fields = {
     { name = "name", type = "string", first = 3, last = 5 },
     { name = "minVersion", type = "int16", first = 3, last = 5 },
@@ -10513,35 +11069,39 @@ schema.apis[18].response = { fields = {
   { name = "zkMigrationReady", type = "bool", first = 3, last = 5, tag = 3, tagged = 3 },
 } }
 schema.apis[19] = { name = "CreateTopics", last = 7, flexible = 5 }
-schema.apis[19].request = { secrets = true, fields = {
+schema.apis[19].request = { secrets = true,
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "topics", parts = { { form = "value", paths = "name" }, { form = "value", paths = "numPartitions", before = ", partitions " }, { form = "value", paths = "replicationFactor", before = ", replicas " }, } }, { form = "choice", paths = "validateOnly", argument = "validate only/" }, },
+  fields = {
   { name = "topics", type = "struct", first = 0, last = 7, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 7, mark = "topic" },
-    { name = "numPartitions", type = "int32", first = 0, last = 7 },
-    { name = "replicationFactor", type = "int16", first = 0, last = 7 },
+    { name = "numPartitions", type = "int32", first = 0, last = 7, in_row = true },
+    { name = "replicationFactor", type = "int16", first = 0, last = 7, in_row = true },
     { name = "assignments", type = "struct", first = 0, last = 7, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 7, mark = "partition" },
       { name = "brokerIds", type = "int32", first = 0, last = 7, array = true },
     } },
     { name = "configs", type = "struct", first = 0, last = 7, array = true, fields = {
-      { name = "name", type = "string", first = 0, last = 7, mark = "configName" },
+      { name = "name", type = "string", first = 0, last = 7, mark = "configName", short_names = { "config_name", } },
       { name = "value", type = "string", first = 0, last = 7, nullable = 0, mark = "configValue" },
     } },
   } },
   { name = "timeoutMs", type = "int32", first = 0, last = 7 },
-  { name = "validateOnly", type = "bool", first = 1, last = 7 },
+  { name = "validateOnly", type = "bool", first = 1, last = 7, in_row = true },
 } }
-schema.apis[19].response = { secrets = true, fields = {
-  { name = "throttleTimeMs", type = "int32", first = 2, last = 7, mark = "throttle" },
+schema.apis[19].response = { secrets = true,
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "name,topicId" }, { form = "partitions", paths = "", before = " " }, } }, { form = "reason", paths = "topics.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 2, last = 7, mark = "throttle", short_names = { "throttle_time", } },
   { name = "topics", type = "struct", first = 0, last = 7, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 7, mark = "topic" },
     { name = "topicId", type = "uuid", first = 7, last = 7, mark = "topicId" },
     { name = "errorCode", type = "int16", first = 0, last = 7, mark = "error" },
-    { name = "errorMessage", type = "string", first = 1, last = 7, free_text = true, nullable = 1 },
+    { name = "errorMessage", type = "string", first = 1, last = 7, free_text = true, nullable = 1, short_names = { "error_message", } },
     { name = "topicConfigErrorCode", type = "int16", first = 5, last = 7, tag = 0, tagged = 5, mark = "error" },
     { name = "numPartitions", type = "int32", first = 5, last = 7 },
     { name = "replicationFactor", type = "int16", first = 5, last = 7 },
     { name = "configs", type = "struct", first = 5, last = 7, array = true, nullable = 5, fields = {
-      { name = "name", type = "string", first = 5, last = 7, mark = "configName" },
+      { name = "name", type = "string", first = 5, last = 7, mark = "configName", short_names = { "config_name", } },
       { name = "value", type = "string", first = 5, last = 7, nullable = 5, mark = "configValue" },
       { name = "readOnly", type = "bool", first = 5, last = 7 },
       { name = "configSource", type = "int8", first = 5, last = 7, enum = "ConfigSource" },
@@ -10550,7 +11110,9 @@ schema.apis[19].response = { secrets = true, fields = {
   } },
 } }
 schema.apis[20] = { name = "DeleteTopics", last = 6, flexible = 4 }
-schema.apis[20].request = { fields = {
+schema.apis[20].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "name,topicId" }, { form = "partitions", paths = "", before = " " }, } }, { form = "value", paths = "topicNames" }, },
+  fields = {
   { name = "topics", type = "struct", first = 6, last = 6, array = true, fields = {
     { name = "name", type = "string", first = 6, last = 6, nullable = 6, mark = "topic" },
     { name = "topicId", type = "uuid", first = 6, last = 6, mark = "topicId" },
@@ -10558,103 +11120,121 @@ schema.apis[20].request = { fields = {
   { name = "topicNames", type = "string", first = 0, last = 5, array = true, mark = "topic" },
   { name = "timeoutMs", type = "int32", first = 0, last = 6 },
 } }
-schema.apis[20].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 1, last = 6, mark = "throttle" },
+schema.apis[20].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "responses", parts = { { form = "topic", paths = "name,topicId" }, { form = "partitions", paths = "", before = " " }, } }, { form = "reason", paths = "responses.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 1, last = 6, mark = "throttle", short_names = { "throttle_time", } },
   { name = "responses", type = "struct", first = 0, last = 6, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 6, nullable = 6, mark = "topic" },
     { name = "topicId", type = "uuid", first = 6, last = 6, mark = "topicId" },
     { name = "errorCode", type = "int16", first = 0, last = 6, mark = "error" },
-    { name = "errorMessage", type = "string", first = 5, last = 6, free_text = true, nullable = 5 },
+    { name = "errorMessage", type = "string", first = 5, last = 6, free_text = true, nullable = 5, short_names = { "error_message", } },
   } },
 } }
 schema.apis[21] = { name = "DeleteRecords", last = 2, flexible = 2 }
-schema.apis[21].request = { fields = {
+schema.apis[21].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "partitions.partitionIndex", before = " ", argument = "offset" }, } }, },
+  fields = {
   { name = "topics", type = "struct", first = 0, last = 2, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 2, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 2, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 2, mark = "partition" },
-      { name = "offset", type = "int64", first = 0, last = 2 },
+      { name = "offset", type = "int64", first = 0, last = 2, short_names = { "offset", }, in_row = true },
     } },
   } },
   { name = "timeoutMs", type = "int32", first = 0, last = 2 },
 } }
-schema.apis[21].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle" },
+schema.apis[21].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "partitions.partitionIndex", before = " ", argument = "lowWatermark" }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle", short_names = { "throttle_time", } },
   { name = "topics", type = "struct", first = 0, last = 2, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 2, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 2, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 2, mark = "partition" },
-      { name = "lowWatermark", type = "int64", first = 0, last = 2 },
+      { name = "lowWatermark", type = "int64", first = 0, last = 2, short_names = { "offset", }, in_row = true },
       { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
     } },
   } },
 } }
 schema.apis[22] = { name = "InitProducerId", last = 6, flexible = 2 }
-schema.apis[22].request = { fields = {
-  { name = "transactionalId", type = "string", first = 0, last = 6, nullable = 0, mark = "transactionalId" },
+schema.apis[22].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "transactionalId", before = "transaction " }, { form = "sequence", paths = "", parts = { { form = "value", paths = "producerId", before = "producer " }, { form = "value", paths = "producerEpoch", before = " epoch " }, } }, },
+  fields = {
+  { name = "transactionalId", type = "string", first = 0, last = 6, nullable = 0, mark = "transactionalId", short_names = { "transactional_id", }, in_row = true },
   { name = "transactionTimeoutMs", type = "int32", first = 0, last = 6 },
-  { name = "producerId", type = "int64", first = 3, last = 6, mark = "producerId" },
-  { name = "producerEpoch", type = "int16", first = 3, last = 6, mark = "producerEpoch" },
+  { name = "producerId", type = "int64", first = 3, last = 6, mark = "producerId", short_names = { "producer_id", }, in_row = true },
+  { name = "producerEpoch", type = "int16", first = 3, last = 6, mark = "producerEpoch", short_names = { "producer_epoch", }, in_row = true },
   { name = "enable2Pc", type = "bool", first = 6, last = 6 },
   { name = "keepPreparedTxn", type = "bool", first = 6, last = 6 },
 } }
-schema.apis[22].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 6, mark = "throttle" },
+schema.apis[22].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "sequence", paths = "", parts = { { form = "value", paths = "producerId", before = "producer " }, { form = "value", paths = "producerEpoch", before = " epoch " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 6, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 6, mark = "error" },
-  { name = "producerId", type = "int64", first = 0, last = 6, mark = "producerId" },
-  { name = "producerEpoch", type = "int16", first = 0, last = 6, mark = "producerEpoch" },
-  { name = "ongoingTxnProducerId", type = "int64", first = 6, last = 6, mark = "producerId" },
-  { name = "ongoingTxnProducerEpoch", type = "int16", first = 6, last = 6 },
+  { name = "producerId", type = "int64", first = 0, last = 6, mark = "producerId", short_names = { "producer_id", }, in_row = true },
+  { name = "producerEpoch", type = "int16", first = 0, last = 6, mark = "producerEpoch", short_names = { "producer_epoch", }, in_row = true },
+  { name = "ongoingTxnProducerId", type = "int64", first = 6, last = 6, mark = "producerId", short_names = { "producer_id", } },
+  { name = "ongoingTxnProducerEpoch", type = "int16", first = 6, last = 6, short_names = { "producer_epoch", } },
 } }
 schema.apis[23] = { name = "OffsetForLeaderEpoch", last = 4, flexible = 4 }
-schema.apis[23].request = { fields = {
+schema.apis[23].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topic" }, { form = "partitions", paths = "partitions.partition", before = " " }, } }, { form = "value", paths = "topics.partitions.leaderEpoch", before = "leader epoch " }, },
+  fields = {
   { name = "replicaId", type = "int32", first = 3, last = 4 },
   { name = "topics", type = "struct", first = 0, last = 4, array = true, fields = {
     { name = "topic", type = "string", first = 0, last = 4, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 4, array = true, fields = {
       { name = "partition", type = "int32", first = 0, last = 4, mark = "partition" },
       { name = "currentLeaderEpoch", type = "int32", first = 2, last = 4 },
-      { name = "leaderEpoch", type = "int32", first = 0, last = 4 },
+      { name = "leaderEpoch", type = "int32", first = 0, last = 4, in_row = true },
     } },
   } },
 } }
-schema.apis[23].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 2, last = 4, mark = "throttle" },
+schema.apis[23].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topic" }, { form = "partitions", paths = "partitions.partition", before = " ", argument = "endOffset" }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 2, last = 4, mark = "throttle", short_names = { "throttle_time", } },
   { name = "topics", type = "struct", first = 0, last = 4, array = true, fields = {
     { name = "topic", type = "string", first = 0, last = 4, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 4, array = true, fields = {
       { name = "errorCode", type = "int16", first = 0, last = 4, mark = "error" },
       { name = "partition", type = "int32", first = 0, last = 4, mark = "partition" },
       { name = "leaderEpoch", type = "int32", first = 1, last = 4 },
-      { name = "endOffset", type = "int64", first = 0, last = 4 },
+      { name = "endOffset", type = "int64", first = 0, last = 4, short_names = { "offset", }, in_row = true },
     } },
   } },
 } }
 schema.apis[24] = { name = "AddPartitionsToTxn", last = 5, flexible = 3 }
-schema.apis[24].request = { fields = {
+schema.apis[24].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "v3AndBelowTransactionalId,transactions.transactionalId", before = "transaction " }, { form = "topics", paths = "v3AndBelowTopics,transactions.topics", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "partitions", before = " " }, } }, { form = "choice", paths = "transactions.verifyOnly", argument = "verify only/" }, },
+  fields = {
   { name = "transactions", type = "struct", first = 4, last = 5, array = true, fields = {
-    { name = "transactionalId", type = "string", first = 4, last = 5, mark = "transactionalId" },
-    { name = "producerId", type = "int64", first = 4, last = 5, mark = "producerId" },
-    { name = "producerEpoch", type = "int16", first = 4, last = 5, mark = "producerEpoch" },
-    { name = "verifyOnly", type = "bool", first = 4, last = 5 },
+    { name = "transactionalId", type = "string", first = 4, last = 5, mark = "transactionalId", short_names = { "transactional_id", }, in_row = true },
+    { name = "producerId", type = "int64", first = 4, last = 5, mark = "producerId", short_names = { "producer_id", } },
+    { name = "producerEpoch", type = "int16", first = 4, last = 5, mark = "producerEpoch", short_names = { "producer_epoch", } },
+    { name = "verifyOnly", type = "bool", first = 4, last = 5, in_row = true },
     { name = "topics", type = "struct", first = 4, last = 5, array = true, fields = {
       { name = "name", type = "string", first = 4, last = 5, mark = "topic" },
       { name = "partitions", type = "int32", first = 4, last = 5, array = true, mark = "partition" },
     } },
   } },
-  { name = "v3AndBelowTransactionalId", type = "string", first = 0, last = 3, mark = "transactionalId" },
-  { name = "v3AndBelowProducerId", type = "int64", first = 0, last = 3, mark = "producerId" },
-  { name = "v3AndBelowProducerEpoch", type = "int16", first = 0, last = 3, mark = "producerEpoch" },
+  { name = "v3AndBelowTransactionalId", type = "string", first = 0, last = 3, mark = "transactionalId", short_names = { "transactional_id", }, in_row = true },
+  { name = "v3AndBelowProducerId", type = "int64", first = 0, last = 3, mark = "producerId", short_names = { "producer_id", } },
+  { name = "v3AndBelowProducerEpoch", type = "int16", first = 0, last = 3, mark = "producerEpoch", short_names = { "producer_epoch", } },
   { name = "v3AndBelowTopics", type = "struct", first = 0, last = 3, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 3, mark = "topic" },
     { name = "partitions", type = "int32", first = 0, last = 3, array = true, mark = "partition" },
   } },
 } }
-schema.apis[24].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 5, mark = "throttle" },
+schema.apis[24].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "resultsByTopicV3AndBelow,resultsByTransaction.topicResults", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "resultsByPartition.partitionIndex", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 5, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 4, last = 5, mark = "error" },
   { name = "resultsByTransaction", type = "struct", first = 4, last = 5, array = true, fields = {
-    { name = "transactionalId", type = "string", first = 4, last = 5, mark = "transactionalId" },
+    { name = "transactionalId", type = "string", first = 4, last = 5, mark = "transactionalId", short_names = { "transactional_id", } },
     { name = "topicResults", type = "struct", first = 4, last = 5, array = true, fields = {
       { name = "name", type = "string", first = 4, last = 5, mark = "topic" },
       { name = "resultsByPartition", type = "struct", first = 4, last = 5, array = true, fields = {
@@ -10672,35 +11252,45 @@ schema.apis[24].response = { fields = {
   } },
 } }
 schema.apis[25] = { name = "AddOffsetsToTxn", last = 4, flexible = 3 }
-schema.apis[25].request = { fields = {
-  { name = "transactionalId", type = "string", first = 0, last = 4, mark = "transactionalId" },
-  { name = "producerId", type = "int64", first = 0, last = 4, mark = "producerId" },
-  { name = "producerEpoch", type = "int16", first = 0, last = 4, mark = "producerEpoch" },
+schema.apis[25].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "value", paths = "transactionalId", before = "transaction " }, },
+  fields = {
+  { name = "transactionalId", type = "string", first = 0, last = 4, mark = "transactionalId", short_names = { "transactional_id", }, in_row = true },
+  { name = "producerId", type = "int64", first = 0, last = 4, mark = "producerId", short_names = { "producer_id", } },
+  { name = "producerEpoch", type = "int16", first = 0, last = 4, mark = "producerEpoch", short_names = { "producer_epoch", } },
   { name = "groupId", type = "string", first = 0, last = 4, mark = "group" },
 } }
-schema.apis[25].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 4, mark = "throttle" },
+schema.apis[25].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 4, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 4, mark = "error" },
 } }
 schema.apis[26] = { name = "EndTxn", last = 5, flexible = 3 }
-schema.apis[26].request = { fields = {
-  { name = "transactionalId", type = "string", first = 0, last = 5, mark = "transactionalId" },
-  { name = "producerId", type = "int64", first = 0, last = 5, mark = "producerId" },
-  { name = "producerEpoch", type = "int16", first = 0, last = 5, mark = "producerEpoch" },
-  { name = "committed", type = "bool", first = 0, last = 5 },
+schema.apis[26].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "sequence", paths = "", parts = { { form = "choice", paths = "committed", argument = "commit/abort" }, { form = "value", paths = "transactionalId", before = " transaction " }, } }, { form = "sequence", paths = "", parts = { { form = "value", paths = "producerId", before = "producer " }, { form = "value", paths = "producerEpoch", before = " epoch " }, } }, },
+  fields = {
+  { name = "transactionalId", type = "string", first = 0, last = 5, mark = "transactionalId", short_names = { "transactional_id", }, in_row = true },
+  { name = "producerId", type = "int64", first = 0, last = 5, mark = "producerId", short_names = { "producer_id", }, in_row = true },
+  { name = "producerEpoch", type = "int16", first = 0, last = 5, mark = "producerEpoch", short_names = { "producer_epoch", }, in_row = true },
+  { name = "committed", type = "bool", first = 0, last = 5, short_names = { "committed", }, in_row = true },
 } }
-schema.apis[26].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 5, mark = "throttle" },
+schema.apis[26].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "sequence", paths = "", parts = { { form = "value", paths = "producerId", before = "producer " }, { form = "value", paths = "producerEpoch", before = " epoch " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 5, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 5, mark = "error" },
-  { name = "producerId", type = "int64", first = 5, last = 5, mark = "producerId" },
-  { name = "producerEpoch", type = "int16", first = 5, last = 5, mark = "producerEpoch" },
+  { name = "producerId", type = "int64", first = 5, last = 5, mark = "producerId", short_names = { "producer_id", }, in_row = true },
+  { name = "producerEpoch", type = "int16", first = 5, last = 5, mark = "producerEpoch", short_names = { "producer_epoch", }, in_row = true },
 } }
 schema.apis[27] = { name = "WriteTxnMarkers", last = 2, flexible = 1 }
-schema.apis[27].request = { fields = {
+schema.apis[27].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "markers", parts = { { form = "choice", paths = "transactionResult", argument = "commit/abort" }, { form = "value", paths = "producerId", before = " producer " }, { form = "value", paths = "producerEpoch", before = " epoch " }, } }, { form = "topics", paths = "markers.topics", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "partitionIndexes", before = " " }, } }, },
+  fields = {
   { name = "markers", type = "struct", first = 0, last = 2, array = true, fields = {
-    { name = "producerId", type = "int64", first = 0, last = 2, mark = "producerId" },
-    { name = "producerEpoch", type = "int16", first = 0, last = 2, mark = "producerEpoch" },
-    { name = "transactionResult", type = "bool", first = 0, last = 2 },
+    { name = "producerId", type = "int64", first = 0, last = 2, mark = "producerId", short_names = { "producer_id", }, in_row = true },
+    { name = "producerEpoch", type = "int16", first = 0, last = 2, mark = "producerEpoch", short_names = { "producer_epoch", }, in_row = true },
+    { name = "transactionResult", type = "bool", first = 0, last = 2, short_names = { "committed", }, in_row = true },
     { name = "topics", type = "struct", first = 0, last = 2, array = true, fields = {
       { name = "name", type = "string", first = 0, last = 2, mark = "topic" },
       { name = "partitionIndexes", type = "int32", first = 0, last = 2, array = true, mark = "partition" },
@@ -10709,9 +11299,11 @@ schema.apis[27].request = { fields = {
     { name = "transactionVersion", type = "int8", first = 2, last = 2 },
   } },
 } }
-schema.apis[27].response = { fields = {
+schema.apis[27].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "markers.topics", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
   { name = "markers", type = "struct", first = 0, last = 2, array = true, fields = {
-    { name = "producerId", type = "int64", first = 0, last = 2, mark = "producerId" },
+    { name = "producerId", type = "int64", first = 0, last = 2, mark = "producerId", short_names = { "producer_id", } },
     { name = "topics", type = "struct", first = 0, last = 2, array = true, fields = {
       { name = "name", type = "string", first = 0, last = 2, mark = "topic" },
       { name = "partitions", type = "struct", first = 0, last = 2, array = true, fields = {
@@ -10722,27 +11314,31 @@ schema.apis[27].response = { fields = {
   } },
 } }
 schema.apis[28] = { name = "TxnOffsetCommit", last = 6, flexible = 3 }
-schema.apis[28].request = { fields = {
-  { name = "transactionalId", type = "string", first = 0, last = 6, mark = "transactionalId" },
+schema.apis[28].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "value", paths = "transactionalId", before = "transaction " }, { form = "value", paths = "generationIdOrMemberEpoch", before = "generation " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicId,name" }, { form = "partitions", paths = "partitions.partitionIndex", before = " ", argument = "committedOffset" }, } }, },
+  fields = {
+  { name = "transactionalId", type = "string", first = 0, last = 6, mark = "transactionalId", short_names = { "transactional_id", }, in_row = true },
   { name = "groupId", type = "string", first = 0, last = 6, mark = "group" },
-  { name = "producerId", type = "int64", first = 0, last = 6, mark = "producerId" },
-  { name = "producerEpoch", type = "int16", first = 0, last = 6, mark = "producerEpoch" },
-  { name = "generationIdOrMemberEpoch", type = "int32", first = 3, last = 6, mark = "generation" },
-  { name = "memberId", type = "string", first = 3, last = 6, mark = "member" },
-  { name = "groupInstanceId", type = "string", first = 3, last = 6, nullable = 3 },
+  { name = "producerId", type = "int64", first = 0, last = 6, mark = "producerId", short_names = { "producer_id", } },
+  { name = "producerEpoch", type = "int16", first = 0, last = 6, mark = "producerEpoch", short_names = { "producer_epoch", } },
+  { name = "generationIdOrMemberEpoch", type = "int32", first = 3, last = 6, mark = "generation", short_names = { "generation", "member_epoch", }, in_row = true },
+  { name = "memberId", type = "string", first = 3, last = 6, mark = "member", short_names = { "member_id", } },
+  { name = "groupInstanceId", type = "string", first = 3, last = 6, nullable = 3, short_names = { "group_instance_id", } },
   { name = "topics", type = "struct", first = 0, last = 6, array = true, fields = {
     { name = "topicId", type = "uuid", first = 6, last = 6, mark = "topicId" },
     { name = "name", type = "string", first = 0, last = 5, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 6, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 6, mark = "partition" },
-      { name = "committedOffset", type = "int64", first = 0, last = 6 },
+      { name = "committedOffset", type = "int64", first = 0, last = 6, short_names = { "offset", }, in_row = true },
       { name = "committedLeaderEpoch", type = "int32", first = 2, last = 6 },
       { name = "committedMetadata", type = "string", first = 0, last = 6, nullable = 0 },
     } },
   } },
 } }
-schema.apis[28].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 6, mark = "throttle" },
+schema.apis[28].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicId,name" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 6, mark = "throttle", short_names = { "throttle_time", } },
   { name = "topics", type = "struct", first = 0, last = 6, array = true, fields = {
     { name = "topicId", type = "uuid", first = 6, last = 6, mark = "topicId" },
     { name = "name", type = "string", first = 0, last = 5, mark = "topic" },
@@ -10753,22 +11349,26 @@ schema.apis[28].response = { fields = {
   } },
 } }
 schema.apis[29] = { name = "DescribeAcls", last = 3, flexible = 2 }
-schema.apis[29].request = { fields = {
-  { name = "resourceTypeFilter", type = "int8", first = 0, last = 3, enum = "AclResourceType" },
-  { name = "resourceNameFilter", type = "string", first = 0, last = 3, nullable = 0 },
+schema.apis[29].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "sequence", paths = "", parts = { { form = "value", paths = "permissionType" }, { form = "value", paths = "principalFilter", before = " " }, { form = "value", paths = "operation", before = " " }, { form = "value", paths = "resourceTypeFilter", before = " on " }, { form = "value", paths = "resourceNameFilter", before = " " }, } }, },
+  fields = {
+  { name = "resourceTypeFilter", type = "int8", first = 0, last = 3, enum = "AclResourceType", in_row = true },
+  { name = "resourceNameFilter", type = "string", first = 0, last = 3, nullable = 0, in_row = true },
   { name = "patternTypeFilter", type = "int8", first = 1, last = 3, enum = "PatternType" },
-  { name = "principalFilter", type = "string", first = 0, last = 3, nullable = 0 },
+  { name = "principalFilter", type = "string", first = 0, last = 3, nullable = 0, in_row = true },
   { name = "hostFilter", type = "string", first = 0, last = 3, nullable = 0 },
-  { name = "operation", type = "int8", first = 0, last = 3, enum = "AclOperation" },
-  { name = "permissionType", type = "int8", first = 0, last = 3, enum = "AclPermissionType" },
+  { name = "operation", type = "int8", first = 0, last = 3, enum = "AclOperation", in_row = true },
+  { name = "permissionType", type = "int8", first = 0, last = 3, enum = "AclPermissionType", in_row = true },
 } }
-schema.apis[29].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 3, mark = "throttle" },
+schema.apis[29].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "count", paths = "resources.acls", argument = "ACL" }, { form = "each", paths = "resources", parts = { { form = "value", paths = "resourceType" }, { form = "value", paths = "resourceName", before = " " }, } }, { form = "reason", paths = "errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 3, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 3, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 3, free_text = true, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 3, free_text = true, nullable = 0, short_names = { "error_message", } },
   { name = "resources", type = "struct", first = 0, last = 3, array = true, fields = {
-    { name = "resourceType", type = "int8", first = 0, last = 3, enum = "AclResourceType" },
-    { name = "resourceName", type = "string", first = 0, last = 3 },
+    { name = "resourceType", type = "int8", first = 0, last = 3, enum = "AclResourceType", in_row = true },
+    { name = "resourceName", type = "string", first = 0, last = 3, in_row = true },
     { name = "patternType", type = "int8", first = 1, last = 3, enum = "PatternType" },
     { name = "acls", type = "struct", first = 0, last = 3, array = true, fields = {
       { name = "principal", type = "string", first = 0, last = 3 },
@@ -10779,44 +11379,52 @@ schema.apis[29].response = { fields = {
   } },
 } }
 schema.apis[30] = { name = "CreateAcls", last = 3, flexible = 2 }
-schema.apis[30].request = { fields = {
+schema.apis[30].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "creations", parts = { { form = "value", paths = "permissionType" }, { form = "value", paths = "principal", before = " " }, { form = "value", paths = "operation", before = " " }, { form = "value", paths = "resourceType", before = " on " }, { form = "value", paths = "resourceName", before = " " }, } }, },
+  fields = {
   { name = "creations", type = "struct", first = 0, last = 3, array = true, fields = {
-    { name = "resourceType", type = "int8", first = 0, last = 3, enum = "AclResourceType" },
-    { name = "resourceName", type = "string", first = 0, last = 3 },
+    { name = "resourceType", type = "int8", first = 0, last = 3, enum = "AclResourceType", in_row = true },
+    { name = "resourceName", type = "string", first = 0, last = 3, in_row = true },
     { name = "resourcePatternType", type = "int8", first = 1, last = 3, enum = "PatternType" },
-    { name = "principal", type = "string", first = 0, last = 3 },
+    { name = "principal", type = "string", first = 0, last = 3, in_row = true },
     { name = "host", type = "string", first = 0, last = 3 },
-    { name = "operation", type = "int8", first = 0, last = 3, enum = "AclOperation" },
-    { name = "permissionType", type = "int8", first = 0, last = 3, enum = "AclPermissionType" },
+    { name = "operation", type = "int8", first = 0, last = 3, enum = "AclOperation", in_row = true },
+    { name = "permissionType", type = "int8", first = 0, last = 3, enum = "AclPermissionType", in_row = true },
   } },
 } }
-schema.apis[30].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 3, mark = "throttle" },
+schema.apis[30].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "reason", paths = "results.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 3, mark = "throttle", short_names = { "throttle_time", } },
   { name = "results", type = "struct", first = 0, last = 3, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 3, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 3, free_text = true, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 3, free_text = true, nullable = 0, short_names = { "error_message", } },
   } },
 } }
 schema.apis[31] = { name = "DeleteAcls", last = 3, flexible = 2 }
-schema.apis[31].request = { fields = {
+schema.apis[31].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "filters", parts = { { form = "value", paths = "permissionType" }, { form = "value", paths = "principalFilter", before = " " }, { form = "value", paths = "operation", before = " " }, { form = "value", paths = "resourceTypeFilter", before = " on " }, { form = "value", paths = "resourceNameFilter", before = " " }, } }, },
+  fields = {
   { name = "filters", type = "struct", first = 0, last = 3, array = true, fields = {
-    { name = "resourceTypeFilter", type = "int8", first = 0, last = 3, enum = "AclResourceType" },
-    { name = "resourceNameFilter", type = "string", first = 0, last = 3, nullable = 0 },
+    { name = "resourceTypeFilter", type = "int8", first = 0, last = 3, enum = "AclResourceType", in_row = true },
+    { name = "resourceNameFilter", type = "string", first = 0, last = 3, nullable = 0, in_row = true },
     { name = "patternTypeFilter", type = "int8", first = 1, last = 3, enum = "PatternType" },
-    { name = "principalFilter", type = "string", first = 0, last = 3, nullable = 0 },
+    { name = "principalFilter", type = "string", first = 0, last = 3, nullable = 0, in_row = true },
     { name = "hostFilter", type = "string", first = 0, last = 3, nullable = 0 },
-    { name = "operation", type = "int8", first = 0, last = 3, enum = "AclOperation" },
-    { name = "permissionType", type = "int8", first = 0, last = 3, enum = "AclPermissionType" },
+    { name = "operation", type = "int8", first = 0, last = 3, enum = "AclOperation", in_row = true },
+    { name = "permissionType", type = "int8", first = 0, last = 3, enum = "AclPermissionType", in_row = true },
   } },
 } }
-schema.apis[31].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 3, mark = "throttle" },
+schema.apis[31].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "count", paths = "filterResults.matchingAcls", before = "deleted ", argument = "ACL" }, { form = "reason", paths = "filterResults.errorMessage,filterResults.matchingAcls.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 3, mark = "throttle", short_names = { "throttle_time", } },
   { name = "filterResults", type = "struct", first = 0, last = 3, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 3, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 3, free_text = true, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 3, free_text = true, nullable = 0, short_names = { "error_message", } },
     { name = "matchingAcls", type = "struct", first = 0, last = 3, array = true, fields = {
       { name = "errorCode", type = "int16", first = 0, last = 3, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 3, free_text = true, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 3, free_text = true, nullable = 0, short_names = { "error_message", } },
       { name = "resourceType", type = "int8", first = 0, last = 3, enum = "AclResourceType" },
       { name = "resourceName", type = "string", first = 0, last = 3 },
       { name = "patternType", type = "int8", first = 1, last = 3, enum = "PatternType" },
@@ -10828,31 +11436,35 @@ schema.apis[31].response = { fields = {
   } },
 } }
 schema.apis[32] = { name = "DescribeConfigs", last = 4, flexible = 4 }
-schema.apis[32].request = { fields = {
+schema.apis[32].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "resources", parts = { { form = "value", paths = "resourceType" }, { form = "value", paths = "resourceName", before = " " }, } }, { form = "value", paths = "resources.configurationKeys" }, },
+  fields = {
   { name = "resources", type = "struct", first = 0, last = 4, array = true, fields = {
-    { name = "resourceType", type = "int8", first = 0, last = 4, enum = "ConfigResourceType" },
-    { name = "resourceName", type = "string", first = 0, last = 4 },
-    { name = "configurationKeys", type = "string", first = 0, last = 4, array = true, nullable = 0 },
+    { name = "resourceType", type = "int8", first = 0, last = 4, enum = "ConfigResourceType", in_row = true },
+    { name = "resourceName", type = "string", first = 0, last = 4, in_row = true },
+    { name = "configurationKeys", type = "string", first = 0, last = 4, array = true, nullable = 0, short_names = { "config_name", } },
   } },
   { name = "includeSynonyms", type = "bool", first = 1, last = 4 },
   { name = "includeDocumentation", type = "bool", first = 3, last = 4 },
 } }
-schema.apis[32].response = { secrets = true, fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 4, mark = "throttle" },
+schema.apis[32].response = { secrets = true,
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "results", parts = { { form = "value", paths = "resourceType" }, { form = "value", paths = "resourceName", before = " " }, } }, { form = "count", paths = "results.configs", argument = "config" }, { form = "reason", paths = "results.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 4, mark = "throttle", short_names = { "throttle_time", } },
   { name = "results", type = "struct", first = 0, last = 4, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 4, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 4, free_text = true, nullable = 0 },
-    { name = "resourceType", type = "int8", first = 0, last = 4, enum = "ConfigResourceType" },
-    { name = "resourceName", type = "string", first = 0, last = 4 },
+    { name = "errorMessage", type = "string", first = 0, last = 4, free_text = true, nullable = 0, short_names = { "error_message", } },
+    { name = "resourceType", type = "int8", first = 0, last = 4, enum = "ConfigResourceType", in_row = true },
+    { name = "resourceName", type = "string", first = 0, last = 4, in_row = true },
     { name = "configs", type = "struct", first = 0, last = 4, array = true, fields = {
-      { name = "name", type = "string", first = 0, last = 4, mark = "configName" },
+      { name = "name", type = "string", first = 0, last = 4, mark = "configName", short_names = { "config_name", } },
       { name = "value", type = "string", first = 0, last = 4, nullable = 0, mark = "configValue" },
       { name = "readOnly", type = "bool", first = 0, last = 4 },
       { name = "configSource", type = "int8", first = 1, last = 4, enum = "ConfigSource" },
       { name = "isDefault", type = "bool", first = 0, last = 0 },
       { name = "isSensitive", type = "bool", first = 0, last = 4, mark = "configSensitive" },
       { name = "synonyms", type = "struct", first = 1, last = 4, array = true, fields = {
-        { name = "name", type = "string", first = 1, last = 4, mark = "configName" },
+        { name = "name", type = "string", first = 1, last = 4, mark = "configName", short_names = { "config_name", } },
         { name = "value", type = "string", first = 1, last = 4, nullable = 1, mark = "configValue" },
         { name = "source", type = "int8", first = 1, last = 4, enum = "ConfigSource" },
       } },
@@ -10862,38 +11474,46 @@ schema.apis[32].response = { secrets = true, fields = {
   } },
 } }
 schema.apis[33] = { name = "AlterConfigs", last = 2, flexible = 2 }
-schema.apis[33].request = { secrets = true, fields = {
+schema.apis[33].request = { secrets = true,
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "resources", parts = { { form = "value", paths = "resourceType" }, { form = "value", paths = "resourceName", before = " " }, } }, { form = "value", paths = "resources.configs.name" }, { form = "choice", paths = "validateOnly", argument = "validate only/" }, },
+  fields = {
   { name = "resources", type = "struct", first = 0, last = 2, array = true, fields = {
-    { name = "resourceType", type = "int8", first = 0, last = 2, enum = "ConfigResourceType" },
-    { name = "resourceName", type = "string", first = 0, last = 2 },
+    { name = "resourceType", type = "int8", first = 0, last = 2, enum = "ConfigResourceType", in_row = true },
+    { name = "resourceName", type = "string", first = 0, last = 2, in_row = true },
     { name = "configs", type = "struct", first = 0, last = 2, array = true, fields = {
-      { name = "name", type = "string", first = 0, last = 2, mark = "configName" },
+      { name = "name", type = "string", first = 0, last = 2, mark = "configName", short_names = { "config_name", }, in_row = true },
       { name = "value", type = "string", first = 0, last = 2, nullable = 0, mark = "configValue" },
     } },
   } },
-  { name = "validateOnly", type = "bool", first = 0, last = 2 },
+  { name = "validateOnly", type = "bool", first = 0, last = 2, in_row = true },
 } }
-schema.apis[33].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle" },
+schema.apis[33].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "responses", parts = { { form = "value", paths = "resourceType" }, { form = "value", paths = "resourceName", before = " " }, } }, { form = "reason", paths = "responses.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle", short_names = { "throttle_time", } },
   { name = "responses", type = "struct", first = 0, last = 2, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0 },
-    { name = "resourceType", type = "int8", first = 0, last = 2, enum = "ConfigResourceType" },
-    { name = "resourceName", type = "string", first = 0, last = 2 },
+    { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0, short_names = { "error_message", } },
+    { name = "resourceType", type = "int8", first = 0, last = 2, enum = "ConfigResourceType", in_row = true },
+    { name = "resourceName", type = "string", first = 0, last = 2, in_row = true },
   } },
 } }
 schema.apis[34] = { name = "AlterReplicaLogDirs", last = 2, flexible = 2 }
-schema.apis[34].request = { fields = {
+schema.apis[34].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "dirs", parts = { { form = "topics", paths = "topics", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "partitions", before = " " }, } }, { form = "value", paths = "path", before = " to " }, } }, },
+  fields = {
   { name = "dirs", type = "struct", first = 0, last = 2, array = true, fields = {
-    { name = "path", type = "string", first = 0, last = 2 },
+    { name = "path", type = "string", first = 0, last = 2, in_row = true },
     { name = "topics", type = "struct", first = 0, last = 2, array = true, fields = {
       { name = "name", type = "string", first = 0, last = 2, mark = "topic" },
       { name = "partitions", type = "int32", first = 0, last = 2, array = true, mark = "partition" },
     } },
   } },
 } }
-schema.apis[34].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle" },
+schema.apis[34].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "results", parts = { { form = "topic", paths = "topicName" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle", short_names = { "throttle_time", } },
   { name = "results", type = "struct", first = 0, last = 2, array = true, fields = {
     { name = "topicName", type = "string", first = 0, last = 2, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 2, array = true, fields = {
@@ -10903,18 +11523,22 @@ schema.apis[34].response = { fields = {
   } },
 } }
 schema.apis[35] = { name = "DescribeLogDirs", last = 5, flexible = 2 }
-schema.apis[35].request = { fields = {
+schema.apis[35].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "null", paths = "topics", argument = "all topics" }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topic" }, { form = "partitions", paths = "partitions", before = " " }, } }, },
+  fields = {
   { name = "topics", type = "struct", first = 0, last = 5, array = true, nullable = 0, fields = {
     { name = "topic", type = "string", first = 0, last = 5, mark = "topic" },
     { name = "partitions", type = "int32", first = 0, last = 5, array = true, mark = "partition" },
   } },
 } }
-schema.apis[35].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 5, mark = "throttle" },
+schema.apis[35].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "results.logDir" }, { form = "topics", paths = "results.topics", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 5, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 3, last = 5, mark = "error" },
   { name = "results", type = "struct", first = 0, last = 5, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 5, mark = "error" },
-    { name = "logDir", type = "string", first = 0, last = 5 },
+    { name = "logDir", type = "string", first = 0, last = 5, in_row = true },
     { name = "topics", type = "struct", first = 0, last = 5, array = true, fields = {
       { name = "name", type = "string", first = 0, last = 5, mark = "topic" },
       { name = "partitions", type = "struct", first = 0, last = 5, array = true, fields = {
@@ -10930,49 +11554,61 @@ schema.apis[35].response = { fields = {
   } },
 } }
 schema.apis[36] = { name = "SaslAuthenticate", last = 2, flexible = 2 }
-schema.apis[36].request = { secrets = true, fields = {
+schema.apis[36].request = { secrets = true,
+  info = { { form = "group", paths = "", before = "group " }, { form = "sasl", paths = "authBytes" }, },
+  fields = {
   { name = "authBytes", type = "bytes", first = 0, last = 2, secret = true, mark = "authBytes" },
 } }
-schema.apis[36].response = { secrets = true, fields = {
+schema.apis[36].response = { secrets = true,
+  info = { { form = "group", paths = "", before = "group " }, { form = "reason", paths = "errorMessage", before = "\"", after = "\"" }, },
+  fields = {
   { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0, short_names = { "error_message", } },
   { name = "authBytes", type = "bytes", first = 0, last = 2, secret = true, mark = "authBytes" },
   { name = "sessionLifetimeMs", type = "int64", first = 1, last = 2 },
 } }
 schema.apis[37] = { name = "CreatePartitions", last = 3, flexible = 2 }
-schema.apis[37].request = { fields = {
+schema.apis[37].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "topics", parts = { { form = "value", paths = "name" }, { form = "value", paths = "count", before = " to ", after = " partitions" }, } }, { form = "choice", paths = "validateOnly", argument = "validate only/" }, },
+  fields = {
   { name = "topics", type = "struct", first = 0, last = 3, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 3, mark = "topic" },
-    { name = "count", type = "int32", first = 0, last = 3 },
+    { name = "count", type = "int32", first = 0, last = 3, in_row = true },
     { name = "assignments", type = "struct", first = 0, last = 3, array = true, nullable = 0, fields = {
       { name = "brokerIds", type = "int32", first = 0, last = 3, array = true },
     } },
   } },
   { name = "timeoutMs", type = "int32", first = 0, last = 3 },
-  { name = "validateOnly", type = "bool", first = 0, last = 3 },
+  { name = "validateOnly", type = "bool", first = 0, last = 3, in_row = true },
 } }
-schema.apis[37].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 3, mark = "throttle" },
+schema.apis[37].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "results", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "", before = " " }, } }, { form = "reason", paths = "results.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 3, mark = "throttle", short_names = { "throttle_time", } },
   { name = "results", type = "struct", first = 0, last = 3, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 3, mark = "topic" },
     { name = "errorCode", type = "int16", first = 0, last = 3, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 3, free_text = true, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 3, free_text = true, nullable = 0, short_names = { "error_message", } },
   } },
 } }
 schema.apis[38] = { name = "CreateDelegationToken", last = 3, flexible = 2 }
-schema.apis[38].request = { fields = {
+schema.apis[38].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "ownerPrincipalName", before = "owner " }, { form = "value", paths = "renewers.principalName", before = "renewer " }, },
+  fields = {
   { name = "ownerPrincipalType", type = "string", first = 3, last = 3, nullable = 3 },
-  { name = "ownerPrincipalName", type = "string", first = 3, last = 3, nullable = 3 },
+  { name = "ownerPrincipalName", type = "string", first = 3, last = 3, nullable = 3, in_row = true },
   { name = "renewers", type = "struct", first = 0, last = 3, array = true, fields = {
     { name = "principalType", type = "string", first = 0, last = 3 },
-    { name = "principalName", type = "string", first = 0, last = 3 },
+    { name = "principalName", type = "string", first = 0, last = 3, in_row = true },
   } },
   { name = "maxLifetimeMs", type = "int64", first = 0, last = 3 },
 } }
-schema.apis[38].response = { secrets = true, fields = {
+schema.apis[38].response = { secrets = true,
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "principalName", before = "owner " }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
   { name = "errorCode", type = "int16", first = 0, last = 3, mark = "error" },
   { name = "principalType", type = "string", first = 0, last = 3 },
-  { name = "principalName", type = "string", first = 0, last = 3 },
+  { name = "principalName", type = "string", first = 0, last = 3, in_row = true },
   { name = "tokenRequesterPrincipalType", type = "string", first = 3, last = 3 },
   { name = "tokenRequesterPrincipalName", type = "string", first = 3, last = 3 },
   { name = "issueTimestampMs", type = "int64", first = 0, last = 3 },
@@ -10980,36 +11616,48 @@ schema.apis[38].response = { secrets = true, fields = {
   { name = "maxTimestampMs", type = "int64", first = 0, last = 3 },
   { name = "tokenId", type = "string", first = 0, last = 3 },
   { name = "hmac", type = "bytes", first = 0, last = 3, secret = true },
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 3, mark = "throttle" },
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 3, mark = "throttle", short_names = { "throttle_time", } },
 } }
 schema.apis[39] = { name = "RenewDelegationToken", last = 2, flexible = 2 }
-schema.apis[39].request = { secrets = true, fields = {
+schema.apis[39].request = { secrets = true,
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "renewPeriodMs", before = "by ", after = " ms" }, },
+  fields = {
   { name = "hmac", type = "bytes", first = 0, last = 2, secret = true },
-  { name = "renewPeriodMs", type = "int64", first = 0, last = 2 },
+  { name = "renewPeriodMs", type = "int64", first = 0, last = 2, in_row = true },
 } }
-schema.apis[39].response = { fields = {
+schema.apis[39].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "expiryTimestampMs", before = "expires at " }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
   { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-  { name = "expiryTimestampMs", type = "int64", first = 0, last = 2 },
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle" },
+  { name = "expiryTimestampMs", type = "int64", first = 0, last = 2, in_row = true },
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle", short_names = { "throttle_time", } },
 } }
 schema.apis[40] = { name = "ExpireDelegationToken", last = 2, flexible = 2 }
-schema.apis[40].request = { secrets = true, fields = {
+schema.apis[40].request = { secrets = true,
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "expiryTimePeriodMs", before = "in ", after = " ms" }, },
+  fields = {
   { name = "hmac", type = "bytes", first = 0, last = 2, secret = true },
-  { name = "expiryTimePeriodMs", type = "int64", first = 0, last = 2 },
+  { name = "expiryTimePeriodMs", type = "int64", first = 0, last = 2, in_row = true },
 } }
-schema.apis[40].response = { fields = {
+schema.apis[40].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "expiryTimestampMs", before = "expires at " }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
   { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-  { name = "expiryTimestampMs", type = "int64", first = 0, last = 2 },
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle" },
+  { name = "expiryTimestampMs", type = "int64", first = 0, last = 2, in_row = true },
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle", short_names = { "throttle_time", } },
 } }
 schema.apis[41] = { name = "DescribeDelegationToken", last = 3, flexible = 2 }
-schema.apis[41].request = { fields = {
+schema.apis[41].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "null", paths = "owners", argument = "all owners" }, { form = "value", paths = "owners.principalName", before = "owner " }, },
+  fields = {
   { name = "owners", type = "struct", first = 0, last = 3, array = true, nullable = 0, fields = {
     { name = "principalType", type = "string", first = 0, last = 3 },
-    { name = "principalName", type = "string", first = 0, last = 3 },
+    { name = "principalName", type = "string", first = 0, last = 3, in_row = true },
   } },
 } }
-schema.apis[41].response = { secrets = true, fields = {
+schema.apis[41].response = { secrets = true,
+  info = { { form = "group", paths = "", before = "group " }, { form = "count", paths = "tokens", argument = "token" }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
   { name = "errorCode", type = "int16", first = 0, last = 3, mark = "error" },
   { name = "tokens", type = "struct", first = 0, last = 3, array = true, fields = {
     { name = "principalType", type = "string", first = 0, last = 3 },
@@ -11026,65 +11674,79 @@ schema.apis[41].response = { secrets = true, fields = {
       { name = "principalName", type = "string", first = 0, last = 3 },
     } },
   } },
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 3, mark = "throttle" },
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 3, mark = "throttle", short_names = { "throttle_time", } },
 } }
 schema.apis[42] = { name = "DeleteGroups", last = 3, flexible = 2 }
-schema.apis[42].request = { fields = {
+schema.apis[42].request = {
+  info = { { form = "group", paths = "groupsNames", before = "group " }, },
+  fields = {
   { name = "groupsNames", type = "string", first = 0, last = 3, array = true, mark = "group" },
 } }
-schema.apis[42].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 3, mark = "throttle" },
+schema.apis[42].response = {
+  info = { { form = "group", paths = "results.groupId", before = "group " }, { form = "reason", paths = "results.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 3, mark = "throttle", short_names = { "throttle_time", } },
   { name = "results", type = "struct", first = 0, last = 3, array = true, fields = {
     { name = "groupId", type = "string", first = 0, last = 3, mark = "group" },
     { name = "errorCode", type = "int16", first = 0, last = 3, mark = "error" },
-    { name = "errorMessage", type = "string", first = 3, last = 3, free_text = true, nullable = 3 },
+    { name = "errorMessage", type = "string", first = 3, last = 3, free_text = true, nullable = 3, short_names = { "error_message", } },
   } },
 } }
 schema.apis[43] = { name = "ElectLeaders", last = 2, flexible = 2 }
-schema.apis[43].request = { fields = {
-  { name = "electionType", type = "int8", first = 1, last = 2, enum = "ElectionType" },
+schema.apis[43].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "electionType" }, { form = "null", paths = "topicPartitions", argument = "all topics" }, { form = "topics", paths = "topicPartitions", parts = { { form = "topic", paths = "topic" }, { form = "partitions", paths = "partitions", before = " " }, } }, },
+  fields = {
+  { name = "electionType", type = "int8", first = 1, last = 2, enum = "ElectionType", in_row = true },
   { name = "topicPartitions", type = "struct", first = 0, last = 2, array = true, nullable = 0, fields = {
     { name = "topic", type = "string", first = 0, last = 2, mark = "topic" },
     { name = "partitions", type = "int32", first = 0, last = 2, array = true, mark = "partition" },
   } },
   { name = "timeoutMs", type = "int32", first = 0, last = 2 },
 } }
-schema.apis[43].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle" },
+schema.apis[43].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "replicaElectionResults", parts = { { form = "topic", paths = "topic" }, { form = "partitions", paths = "partitionResult.partitionId", before = " " }, } }, { form = "reason", paths = "replicaElectionResults.partitionResult.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 1, last = 2, mark = "error" },
   { name = "replicaElectionResults", type = "struct", first = 0, last = 2, array = true, fields = {
     { name = "topic", type = "string", first = 0, last = 2, mark = "topic" },
     { name = "partitionResult", type = "struct", first = 0, last = 2, array = true, fields = {
       { name = "partitionId", type = "int32", first = 0, last = 2, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0, short_names = { "error_message", } },
     } },
   } },
 } }
 schema.apis[44] = { name = "IncrementalAlterConfigs", last = 1, flexible = 1 }
-schema.apis[44].request = { secrets = true, fields = {
+schema.apis[44].request = { secrets = true,
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "resources", parts = { { form = "value", paths = "resourceType" }, { form = "value", paths = "resourceName", before = " " }, } }, { form = "each", paths = "resources.configs", parts = { { form = "value", paths = "configOperation" }, { form = "value", paths = "name", before = " " }, } }, { form = "choice", paths = "validateOnly", argument = "validate only/" }, },
+  fields = {
   { name = "resources", type = "struct", first = 0, last = 1, array = true, fields = {
-    { name = "resourceType", type = "int8", first = 0, last = 1, enum = "ConfigResourceType" },
-    { name = "resourceName", type = "string", first = 0, last = 1 },
+    { name = "resourceType", type = "int8", first = 0, last = 1, enum = "ConfigResourceType", in_row = true },
+    { name = "resourceName", type = "string", first = 0, last = 1, in_row = true },
     { name = "configs", type = "struct", first = 0, last = 1, array = true, fields = {
-      { name = "name", type = "string", first = 0, last = 1, mark = "configName" },
-      { name = "configOperation", type = "int8", first = 0, last = 1, enum = "AlterConfigOp" },
+      { name = "name", type = "string", first = 0, last = 1, mark = "configName", short_names = { "config_name", }, in_row = true },
+      { name = "configOperation", type = "int8", first = 0, last = 1, enum = "AlterConfigOp", in_row = true },
       { name = "value", type = "string", first = 0, last = 1, nullable = 0, mark = "configValue" },
     } },
   } },
-  { name = "validateOnly", type = "bool", first = 0, last = 1 },
+  { name = "validateOnly", type = "bool", first = 0, last = 1, in_row = true },
 } }
-schema.apis[44].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
+schema.apis[44].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "responses", parts = { { form = "value", paths = "resourceType" }, { form = "value", paths = "resourceName", before = " " }, } }, { form = "reason", paths = "responses.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle", short_names = { "throttle_time", } },
   { name = "responses", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
-    { name = "resourceType", type = "int8", first = 0, last = 1, enum = "ConfigResourceType" },
-    { name = "resourceName", type = "string", first = 0, last = 1 },
+    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0, short_names = { "error_message", } },
+    { name = "resourceType", type = "int8", first = 0, last = 1, enum = "ConfigResourceType", in_row = true },
+    { name = "resourceName", type = "string", first = 0, last = 1, in_row = true },
   } },
 } }
 schema.apis[45] = { name = "AlterPartitionReassignments", last = 1, flexible = 0 }
-schema.apis[45].request = { fields = {
+schema.apis[45].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "each", paths = "topics.partitions", before = "to brokers ", parts = { { form = "value", paths = "replicas" }, } }, },
+  fields = {
   { name = "timeoutMs", type = "int32", first = 0, last = 1 },
   { name = "allowReplicationFactorChange", type = "bool", first = 1, last = 1 },
   { name = "topics", type = "struct", first = 0, last = 1, array = true, fields = {
@@ -11095,32 +11757,38 @@ schema.apis[45].request = { fields = {
     } },
   } },
 } }
-schema.apis[45].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
+schema.apis[45].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "responses", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "reason", paths = "errorMessage,responses.partitions.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle", short_names = { "throttle_time", } },
   { name = "allowReplicationFactorChange", type = "bool", first = 1, last = 1 },
   { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0, short_names = { "error_message", } },
   { name = "responses", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 1, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 1, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 1, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0, short_names = { "error_message", } },
     } },
   } },
 } }
 schema.apis[46] = { name = "ListPartitionReassignments", last = 0, flexible = 0 }
-schema.apis[46].request = { fields = {
+schema.apis[46].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "null", paths = "topics", argument = "all topics" }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "partitionIndexes", before = " " }, } }, },
+  fields = {
   { name = "timeoutMs", type = "int32", first = 0, last = 0 },
   { name = "topics", type = "struct", first = 0, last = 0, array = true, nullable = 0, fields = {
     { name = "name", type = "string", first = 0, last = 0, mark = "topic" },
     { name = "partitionIndexes", type = "int32", first = 0, last = 0, array = true, mark = "partition" },
   } },
 } }
-schema.apis[46].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+schema.apis[46].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", argument = "no reassignments", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "reason", paths = "errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0, short_names = { "error_message", } },
   { name = "topics", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 0, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 0, array = true, fields = {
@@ -11132,7 +11800,9 @@ schema.apis[46].response = { fields = {
   } },
 } }
 schema.apis[47] = { name = "OffsetDelete", last = 0, flexible = math.huge }
-schema.apis[47].request = { fields = {
+schema.apis[47].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, },
+  fields = {
   { name = "groupId", type = "string", first = 0, last = 0, mark = "group" },
   { name = "topics", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 0, mark = "topic" },
@@ -11141,9 +11811,11 @@ schema.apis[47].request = { fields = {
     } },
   } },
 } }
-schema.apis[47].response = { fields = {
+schema.apis[47].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "topics", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 0, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 0, array = true, fields = {
@@ -11153,69 +11825,81 @@ schema.apis[47].response = { fields = {
   } },
 } }
 schema.apis[48] = { name = "DescribeClientQuotas", last = 1, flexible = 1 }
-schema.apis[48].request = { fields = {
+schema.apis[48].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "components", parts = { { form = "value", paths = "entityType" }, { form = "value", paths = "match", before = " " }, } }, },
+  fields = {
   { name = "components", type = "struct", first = 0, last = 1, array = true, fields = {
-    { name = "entityType", type = "string", first = 0, last = 1 },
+    { name = "entityType", type = "string", first = 0, last = 1, in_row = true },
     { name = "matchType", type = "int8", first = 0, last = 1, enum = "QuotaMatchType" },
-    { name = "match", type = "string", first = 0, last = 1, nullable = 0 },
+    { name = "match", type = "string", first = 0, last = 1, nullable = 0, in_row = true },
   } },
   { name = "strict", type = "bool", first = 0, last = 1 },
 } }
-schema.apis[48].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
+schema.apis[48].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "entries.entity", parts = { { form = "value", paths = "entityType" }, { form = "value", paths = "entityName", before = " " }, } }, { form = "value", paths = "entries.values.key" }, { form = "reason", paths = "errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0, short_names = { "error_message", } },
   { name = "entries", type = "struct", first = 0, last = 1, array = true, nullable = 0, fields = {
     { name = "entity", type = "struct", first = 0, last = 1, array = true, fields = {
-      { name = "entityType", type = "string", first = 0, last = 1 },
-      { name = "entityName", type = "string", first = 0, last = 1, nullable = 0 },
+      { name = "entityType", type = "string", first = 0, last = 1, in_row = true },
+      { name = "entityName", type = "string", first = 0, last = 1, nullable = 0, in_row = true },
     } },
     { name = "values", type = "struct", first = 0, last = 1, array = true, fields = {
-      { name = "key", type = "string", first = 0, last = 1 },
+      { name = "key", type = "string", first = 0, last = 1, in_row = true },
       { name = "value", type = "float64", first = 0, last = 1 },
     } },
   } },
 } }
 schema.apis[49] = { name = "AlterClientQuotas", last = 1, flexible = 1 }
-schema.apis[49].request = { fields = {
+schema.apis[49].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "entries.entity", parts = { { form = "value", paths = "entityType" }, { form = "value", paths = "entityName", before = " " }, } }, { form = "each", paths = "entries.ops", parts = { { form = "choice", paths = "remove", argument = "remove/set" }, { form = "value", paths = "key", before = " " }, } }, { form = "choice", paths = "validateOnly", argument = "validate only/" }, },
+  fields = {
   { name = "entries", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "entity", type = "struct", first = 0, last = 1, array = true, fields = {
-      { name = "entityType", type = "string", first = 0, last = 1 },
-      { name = "entityName", type = "string", first = 0, last = 1, nullable = 0 },
+      { name = "entityType", type = "string", first = 0, last = 1, in_row = true },
+      { name = "entityName", type = "string", first = 0, last = 1, nullable = 0, in_row = true },
     } },
     { name = "ops", type = "struct", first = 0, last = 1, array = true, fields = {
-      { name = "key", type = "string", first = 0, last = 1 },
+      { name = "key", type = "string", first = 0, last = 1, in_row = true },
       { name = "value", type = "float64", first = 0, last = 1 },
-      { name = "remove", type = "bool", first = 0, last = 1 },
+      { name = "remove", type = "bool", first = 0, last = 1, in_row = true },
     } },
   } },
-  { name = "validateOnly", type = "bool", first = 0, last = 1 },
+  { name = "validateOnly", type = "bool", first = 0, last = 1, in_row = true },
 } }
-schema.apis[49].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
+schema.apis[49].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "entries.entity", parts = { { form = "value", paths = "entityType" }, { form = "value", paths = "entityName", before = " " }, } }, { form = "reason", paths = "entries.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle", short_names = { "throttle_time", } },
   { name = "entries", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0, short_names = { "error_message", } },
     { name = "entity", type = "struct", first = 0, last = 1, array = true, fields = {
-      { name = "entityType", type = "string", first = 0, last = 1 },
-      { name = "entityName", type = "string", first = 0, last = 1, nullable = 0 },
+      { name = "entityType", type = "string", first = 0, last = 1, in_row = true },
+      { name = "entityName", type = "string", first = 0, last = 1, nullable = 0, in_row = true },
     } },
   } },
 } }
 schema.apis[50] = { name = "DescribeUserScramCredentials", last = 0, flexible = 0 }
-schema.apis[50].request = { fields = {
+schema.apis[50].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "null", paths = "users", argument = "all users" }, { form = "value", paths = "users.name", before = "user " }, },
+  fields = {
   { name = "users", type = "struct", first = 0, last = 0, array = true, nullable = 0, fields = {
-    { name = "name", type = "string", first = 0, last = 0 },
+    { name = "name", type = "string", first = 0, last = 0, in_row = true },
   } },
 } }
-schema.apis[50].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+schema.apis[50].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "results.user", before = "user " }, { form = "reason", paths = "errorMessage,results.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0, short_names = { "error_message", } },
   { name = "results", type = "struct", first = 0, last = 0, array = true, fields = {
-    { name = "user", type = "string", first = 0, last = 0 },
+    { name = "user", type = "string", first = 0, last = 0, in_row = true },
     { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0, short_names = { "error_message", } },
     { name = "credentialInfos", type = "struct", first = 0, last = 0, array = true, fields = {
       { name = "mechanism", type = "int8", first = 0, last = 0, enum = "ScramMechanism" },
       { name = "iterations", type = "int32", first = 0, last = 0 },
@@ -11223,30 +11907,36 @@ schema.apis[50].response = { fields = {
   } },
 } }
 schema.apis[51] = { name = "AlterUserScramCredentials", last = 0, flexible = 0 }
-schema.apis[51].request = { secrets = true, fields = {
+schema.apis[51].request = { secrets = true,
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "deletions", before = "deletes ", parts = { { form = "value", paths = "name" }, { form = "value", paths = "mechanism", before = " " }, } }, { form = "each", paths = "upsertions", before = "sets ", parts = { { form = "value", paths = "name" }, { form = "value", paths = "mechanism", before = " " }, } }, },
+  fields = {
   { name = "deletions", type = "struct", first = 0, last = 0, array = true, fields = {
-    { name = "name", type = "string", first = 0, last = 0 },
-    { name = "mechanism", type = "int8", first = 0, last = 0, enum = "ScramMechanism" },
+    { name = "name", type = "string", first = 0, last = 0, in_row = true },
+    { name = "mechanism", type = "int8", first = 0, last = 0, enum = "ScramMechanism", in_row = true },
   } },
   { name = "upsertions", type = "struct", first = 0, last = 0, array = true, fields = {
-    { name = "name", type = "string", first = 0, last = 0 },
-    { name = "mechanism", type = "int8", first = 0, last = 0, enum = "ScramMechanism" },
+    { name = "name", type = "string", first = 0, last = 0, in_row = true },
+    { name = "mechanism", type = "int8", first = 0, last = 0, enum = "ScramMechanism", in_row = true },
     { name = "iterations", type = "int32", first = 0, last = 0 },
     { name = "salt", type = "bytes", first = 0, last = 0, secret = true },
     { name = "saltedPassword", type = "bytes", first = 0, last = 0, secret = true },
   } },
 } }
-schema.apis[51].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+schema.apis[51].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "results.user", before = "user " }, { form = "reason", paths = "results.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "results", type = "struct", first = 0, last = 0, array = true, fields = {
-    { name = "user", type = "string", first = 0, last = 0 },
+    { name = "user", type = "string", first = 0, last = 0, in_row = true },
     { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0, short_names = { "error_message", } },
   } },
 } }
 schema.apis[52] = { name = "Vote", last = 2, flexible = 0 }
-schema.apis[52].request = { fields = {
-  { name = "clusterId", type = "string", first = 0, last = 2, nullable = 0, mark = "clusterId" },
+schema.apis[52].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicName" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, },
+  fields = {
+  { name = "clusterId", type = "string", first = 0, last = 2, nullable = 0, mark = "clusterId", short_names = { "cluster_id", } },
   { name = "voterId", type = "int32", first = 1, last = 2 },
   { name = "topics", type = "struct", first = 0, last = 2, array = true, fields = {
     { name = "topicName", type = "string", first = 0, last = 2, mark = "topic" },
@@ -11257,39 +11947,43 @@ schema.apis[52].request = { fields = {
       { name = "replicaDirectoryId", type = "uuid", first = 1, last = 2 },
       { name = "voterDirectoryId", type = "uuid", first = 1, last = 2 },
       { name = "lastOffsetEpoch", type = "int32", first = 0, last = 2 },
-      { name = "lastOffset", type = "int64", first = 0, last = 2 },
+      { name = "lastOffset", type = "int64", first = 0, last = 2, short_names = { "offset", } },
       { name = "preVote", type = "bool", first = 2, last = 2 },
     } },
   } },
 } }
-schema.apis[52].response = { fields = {
+schema.apis[52].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicName" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
   { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
   { name = "topics", type = "struct", first = 0, last = 2, array = true, fields = {
     { name = "topicName", type = "string", first = 0, last = 2, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 2, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 2, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-      { name = "leaderId", type = "int32", first = 0, last = 2 },
+      { name = "leaderId", type = "int32", first = 0, last = 2, short_names = { "leader_id", } },
       { name = "leaderEpoch", type = "int32", first = 0, last = 2 },
       { name = "voteGranted", type = "bool", first = 0, last = 2 },
     } },
   } },
   { name = "nodeEndpoints", type = "struct", first = 1, last = 2, array = true, tag = 0, tagged = 1, fields = {
     { name = "nodeId", type = "int32", first = 1, last = 2, mark = "brokerId" },
-    { name = "host", type = "string", first = 1, last = 2, mark = "host" },
-    { name = "port", type = "uint16", first = 1, last = 2, mark = "port" },
+    { name = "host", type = "string", first = 1, last = 2, mark = "host", short_names = { "host", } },
+    { name = "port", type = "uint16", first = 1, last = 2, mark = "port", short_names = { "port", } },
   } },
 } }
 schema.apis[53] = { name = "BeginQuorumEpoch", last = 1, flexible = 1 }
-schema.apis[53].request = { fields = {
-  { name = "clusterId", type = "string", first = 0, last = 1, nullable = 0, mark = "clusterId" },
+schema.apis[53].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicName" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, },
+  fields = {
+  { name = "clusterId", type = "string", first = 0, last = 1, nullable = 0, mark = "clusterId", short_names = { "cluster_id", } },
   { name = "voterId", type = "int32", first = 1, last = 1 },
   { name = "topics", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "topicName", type = "string", first = 0, last = 1, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 1, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 1, mark = "partition" },
       { name = "voterDirectoryId", type = "uuid", first = 1, last = 1 },
-      { name = "leaderId", type = "int32", first = 0, last = 1 },
+      { name = "leaderId", type = "int32", first = 0, last = 1, short_names = { "leader_id", } },
       { name = "leaderEpoch", type = "int32", first = 0, last = 1 },
     } },
   } },
@@ -11299,31 +11993,35 @@ schema.apis[53].request = { fields = {
     { name = "port", type = "uint16", first = 1, last = 1 },
   } },
 } }
-schema.apis[53].response = { fields = {
+schema.apis[53].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicName" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
   { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
   { name = "topics", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "topicName", type = "string", first = 0, last = 1, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 1, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 1, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-      { name = "leaderId", type = "int32", first = 0, last = 1 },
+      { name = "leaderId", type = "int32", first = 0, last = 1, short_names = { "leader_id", } },
       { name = "leaderEpoch", type = "int32", first = 0, last = 1 },
     } },
   } },
   { name = "nodeEndpoints", type = "struct", first = 1, last = 1, array = true, tag = 0, tagged = 1, fields = {
     { name = "nodeId", type = "int32", first = 1, last = 1, mark = "brokerId" },
-    { name = "host", type = "string", first = 1, last = 1, mark = "host" },
-    { name = "port", type = "uint16", first = 1, last = 1, mark = "port" },
+    { name = "host", type = "string", first = 1, last = 1, mark = "host", short_names = { "host", } },
+    { name = "port", type = "uint16", first = 1, last = 1, mark = "port", short_names = { "port", } },
   } },
 } }
 schema.apis[54] = { name = "EndQuorumEpoch", last = 1, flexible = 1 }
-schema.apis[54].request = { fields = {
-  { name = "clusterId", type = "string", first = 0, last = 1, nullable = 0, mark = "clusterId" },
+schema.apis[54].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicName" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, },
+  fields = {
+  { name = "clusterId", type = "string", first = 0, last = 1, nullable = 0, mark = "clusterId", short_names = { "cluster_id", } },
   { name = "topics", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "topicName", type = "string", first = 0, last = 1, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 1, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 1, mark = "partition" },
-      { name = "leaderId", type = "int32", first = 0, last = 1 },
+      { name = "leaderId", type = "int32", first = 0, last = 1, short_names = { "leader_id", } },
       { name = "leaderEpoch", type = "int32", first = 0, last = 1 },
       { name = "preferredCandidates", type = "struct", first = 1, last = 1, array = true, fields = {
         { name = "candidateId", type = "int32", first = 1, last = 1 },
@@ -11338,37 +12036,41 @@ schema.apis[54].request = { fields = {
     { name = "port", type = "uint16", first = 1, last = 1 },
   } },
 }, alternatives = { { version = 0, flexible = false, fields = {
-  { name = "clusterId", type = "string", first = 0, last = 0, nullable = 0, mark = "clusterId" },
+  { name = "clusterId", type = "string", first = 0, last = 0, nullable = 0, mark = "clusterId", short_names = { "cluster_id", } },
   { name = "topics", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "topicName", type = "string", first = 0, last = 0, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 0, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 0, mark = "partition" },
       { name = "replicaId", type = "int32", first = 0, last = 0 },
-      { name = "leaderId", type = "int32", first = 0, last = 0 },
+      { name = "leaderId", type = "int32", first = 0, last = 0, short_names = { "leader_id", } },
       { name = "leaderEpoch", type = "int32", first = 0, last = 0 },
       { name = "preferredSuccessors", type = "int32", first = 0, last = 0, array = true },
     } },
   } },
 } }, } }
-schema.apis[54].response = { fields = {
+schema.apis[54].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicName" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
   { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
   { name = "topics", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "topicName", type = "string", first = 0, last = 1, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 1, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 1, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-      { name = "leaderId", type = "int32", first = 0, last = 1 },
+      { name = "leaderId", type = "int32", first = 0, last = 1, short_names = { "leader_id", } },
       { name = "leaderEpoch", type = "int32", first = 0, last = 1 },
     } },
   } },
   { name = "nodeEndpoints", type = "struct", first = 1, last = 1, array = true, tag = 0, tagged = 1, fields = {
     { name = "nodeId", type = "int32", first = 1, last = 1, mark = "brokerId" },
-    { name = "host", type = "string", first = 1, last = 1, mark = "host" },
-    { name = "port", type = "uint16", first = 1, last = 1, mark = "port" },
+    { name = "host", type = "string", first = 1, last = 1, mark = "host", short_names = { "host", } },
+    { name = "port", type = "uint16", first = 1, last = 1, mark = "port", short_names = { "port", } },
   } },
 } }
 schema.apis[55] = { name = "DescribeQuorum", last = 2, flexible = 0 }
-schema.apis[55].request = { fields = {
+schema.apis[55].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicName" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, },
+  fields = {
   { name = "topics", type = "struct", first = 0, last = 2, array = true, fields = {
     { name = "topicName", type = "string", first = 0, last = 2, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 2, array = true, fields = {
@@ -11376,29 +12078,31 @@ schema.apis[55].request = { fields = {
     } },
   } },
 } }
-schema.apis[55].response = { fields = {
+schema.apis[55].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicName" }, { form = "partitions", paths = "partitions.partitionIndex", before = " ", argument = "highWatermark" }, } }, { form = "sequence", paths = "", parts = { { form = "value", paths = "topics.partitions.leaderId", before = "leader " }, { form = "value", paths = "topics.partitions.leaderEpoch", before = " epoch " }, } }, { form = "reason", paths = "errorMessage,topics.partitions.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
   { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-  { name = "errorMessage", type = "string", first = 2, last = 2, free_text = true, nullable = 2 },
+  { name = "errorMessage", type = "string", first = 2, last = 2, free_text = true, nullable = 2, short_names = { "error_message", } },
   { name = "topics", type = "struct", first = 0, last = 2, array = true, fields = {
     { name = "topicName", type = "string", first = 0, last = 2, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 2, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 2, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-      { name = "errorMessage", type = "string", first = 2, last = 2, free_text = true, nullable = 2 },
-      { name = "leaderId", type = "int32", first = 0, last = 2 },
-      { name = "leaderEpoch", type = "int32", first = 0, last = 2 },
-      { name = "highWatermark", type = "int64", first = 0, last = 2 },
+      { name = "errorMessage", type = "string", first = 2, last = 2, free_text = true, nullable = 2, short_names = { "error_message", } },
+      { name = "leaderId", type = "int32", first = 0, last = 2, short_names = { "leader_id", }, in_row = true },
+      { name = "leaderEpoch", type = "int32", first = 0, last = 2, in_row = true },
+      { name = "highWatermark", type = "int64", first = 0, last = 2, short_names = { "offset", "high_watermark", }, in_row = true },
       { name = "currentVoters", type = "struct", first = 0, last = 2, array = true, fields = {
         { name = "replicaId", type = "int32", first = 0, last = 2 },
         { name = "replicaDirectoryId", type = "uuid", first = 2, last = 2 },
-        { name = "logEndOffset", type = "int64", first = 0, last = 2 },
+        { name = "logEndOffset", type = "int64", first = 0, last = 2, short_names = { "offset", } },
         { name = "lastFetchTimestamp", type = "int64", first = 1, last = 2 },
         { name = "lastCaughtUpTimestamp", type = "int64", first = 1, last = 2 },
       } },
       { name = "observers", type = "struct", first = 0, last = 2, array = true, fields = {
         { name = "replicaId", type = "int32", first = 0, last = 2 },
         { name = "replicaDirectoryId", type = "uuid", first = 2, last = 2 },
-        { name = "logEndOffset", type = "int64", first = 0, last = 2 },
+        { name = "logEndOffset", type = "int64", first = 0, last = 2, short_names = { "offset", } },
         { name = "lastFetchTimestamp", type = "int64", first = 1, last = 2 },
         { name = "lastCaughtUpTimestamp", type = "int64", first = 1, last = 2 },
       } },
@@ -11414,7 +12118,9 @@ schema.apis[55].response = { fields = {
   } },
 } }
 schema.apis[56] = { name = "AlterPartition", last = 3, flexible = 0 }
-schema.apis[56].request = { fields = {
+schema.apis[56].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicId,topicName" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, },
+  fields = {
   { name = "brokerId", type = "int32", first = 0, last = 3 },
   { name = "brokerEpoch", type = "int64", first = 0, last = 3 },
   { name = "topics", type = "struct", first = 0, last = 3, array = true, fields = {
@@ -11433,8 +12139,10 @@ schema.apis[56].request = { fields = {
     } },
   } },
 } }
-schema.apis[56].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 3, mark = "throttle" },
+schema.apis[56].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicId,topicName" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 3, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 3, mark = "error" },
   { name = "topics", type = "struct", first = 0, last = 3, array = true, fields = {
     { name = "topicId", type = "uuid", first = 2, last = 3, mark = "topicId" },
@@ -11442,7 +12150,7 @@ schema.apis[56].response = { fields = {
     { name = "partitions", type = "struct", first = 0, last = 3, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 3, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 3, mark = "error" },
-      { name = "leaderId", type = "int32", first = 0, last = 3 },
+      { name = "leaderId", type = "int32", first = 0, last = 3, short_names = { "leader_id", } },
       { name = "leaderEpoch", type = "int32", first = 0, last = 3 },
       { name = "isr", type = "int32", first = 0, last = 3, array = true },
       { name = "leaderRecoveryState", type = "int8", first = 1, last = 3, enum = "LeaderRecoveryState" },
@@ -11451,39 +12159,49 @@ schema.apis[56].response = { fields = {
   } },
 } }
 schema.apis[57] = { name = "UpdateFeatures", last = 2, flexible = 0 }
-schema.apis[57].request = { fields = {
+schema.apis[57].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "featureUpdates", parts = { { form = "value", paths = "feature" }, { form = "value", paths = "maxVersionLevel", before = " to level " }, } }, { form = "choice", paths = "validateOnly", argument = "validate only/" }, },
+  fields = {
   { name = "timeoutMs", type = "int32", first = 0, last = 2 },
   { name = "featureUpdates", type = "struct", first = 0, last = 2, array = true, fields = {
-    { name = "feature", type = "string", first = 0, last = 2 },
-    { name = "maxVersionLevel", type = "int16", first = 0, last = 2 },
+    { name = "feature", type = "string", first = 0, last = 2, in_row = true },
+    { name = "maxVersionLevel", type = "int16", first = 0, last = 2, in_row = true },
     { name = "upgradeType", type = "int8", first = 1, last = 2, enum = "FeatureUpgradeType" },
     { name = "allowDowngrade", type = "bool", first = 0, last = 0 },
   } },
-  { name = "validateOnly", type = "bool", first = 1, last = 2 },
+  { name = "validateOnly", type = "bool", first = 1, last = 2, in_row = true },
 } }
-schema.apis[57].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle" },
+schema.apis[57].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "results.feature" }, { form = "reason", paths = "errorMessage,results.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0, short_names = { "error_message", } },
   { name = "results", type = "struct", first = 0, last = 1, array = true, fields = {
-    { name = "feature", type = "string", first = 0, last = 1 },
+    { name = "feature", type = "string", first = 0, last = 1, in_row = true },
     { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0, short_names = { "error_message", } },
   } },
 } }
 schema.apis[58] = { name = "Envelope", last = 0, flexible = 0 }
-schema.apis[58].request = { secrets = true, fields = {
+schema.apis[58].request = { secrets = true,
+  info = { { form = "group", paths = "", before = "group " }, },
+  fields = {
   { name = "requestData", type = "bytes", first = 0, last = 0 },
   { name = "requestPrincipal", type = "bytes", first = 0, last = 0, nullable = 0 },
   { name = "clientHostAddress", type = "bytes", first = 0, last = 0 },
 } }
-schema.apis[58].response = { secrets = true, fields = {
+schema.apis[58].response = { secrets = true,
+  info = { { form = "group", paths = "", before = "group " }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
   { name = "responseData", type = "bytes", first = 0, last = 0, nullable = 0 },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
 } }
 schema.apis[59] = { name = "FetchSnapshot", last = 1, flexible = 0 }
-schema.apis[59].request = { fields = {
-  { name = "clusterId", type = "string", first = 0, last = 1, tag = 0, tagged = 0, nullable = 0, mark = "clusterId" },
+schema.apis[59].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "partitions.partition", before = " " }, } }, },
+  fields = {
+  { name = "clusterId", type = "string", first = 0, last = 1, tag = 0, tagged = 0, nullable = 0, mark = "clusterId", short_names = { "cluster_id", } },
   { name = "replicaId", type = "int32", first = 0, last = 1 },
   { name = "maxBytes", type = "int32", first = 0, last = 1 },
   { name = "topics", type = "struct", first = 0, last = 1, array = true, fields = {
@@ -11492,7 +12210,7 @@ schema.apis[59].request = { fields = {
       { name = "partition", type = "int32", first = 0, last = 1, mark = "partition" },
       { name = "currentLeaderEpoch", type = "int32", first = 0, last = 1 },
       { name = "snapshotId", type = "struct", first = 0, last = 1, fields = {
-        { name = "endOffset", type = "int64", first = 0, last = 1 },
+        { name = "endOffset", type = "int64", first = 0, last = 1, short_names = { "offset", } },
         { name = "epoch", type = "int32", first = 0, last = 1 },
       } },
       { name = "position", type = "int64", first = 0, last = 1 },
@@ -11500,8 +12218,10 @@ schema.apis[59].request = { fields = {
     } },
   } },
 } }
-schema.apis[59].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
+schema.apis[59].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "partitions.index", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
   { name = "topics", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 1, mark = "topic" },
@@ -11509,11 +12229,11 @@ schema.apis[59].response = { fields = {
       { name = "index", type = "int32", first = 0, last = 1, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
       { name = "snapshotId", type = "struct", first = 0, last = 1, fields = {
-        { name = "endOffset", type = "int64", first = 0, last = 1 },
+        { name = "endOffset", type = "int64", first = 0, last = 1, short_names = { "offset", } },
         { name = "epoch", type = "int32", first = 0, last = 1 },
       } },
       { name = "currentLeader", type = "struct", first = 0, last = 1, tag = 0, tagged = 0, fields = {
-        { name = "leaderId", type = "int32", first = 0, last = 1 },
+        { name = "leaderId", type = "int32", first = 0, last = 1, short_names = { "leader_id", } },
         { name = "leaderEpoch", type = "int32", first = 0, last = 1 },
       } },
       { name = "size", type = "int64", first = 0, last = 1 },
@@ -11523,62 +12243,72 @@ schema.apis[59].response = { fields = {
   } },
   { name = "nodeEndpoints", type = "struct", first = 1, last = 1, array = true, tag = 0, tagged = 1, fields = {
     { name = "nodeId", type = "int32", first = 1, last = 1, mark = "brokerId" },
-    { name = "host", type = "string", first = 1, last = 1, mark = "host" },
-    { name = "port", type = "uint16", first = 1, last = 1, mark = "port" },
+    { name = "host", type = "string", first = 1, last = 1, mark = "host", short_names = { "host", } },
+    { name = "port", type = "uint16", first = 1, last = 1, mark = "port", short_names = { "port", } },
   } },
 } }
 schema.apis[60] = { name = "DescribeCluster", last = 2, flexible = 0 }
-schema.apis[60].request = { fields = {
+schema.apis[60].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "endpointType" }, },
+  fields = {
   { name = "includeClusterAuthorizedOperations", type = "bool", first = 0, last = 2 },
-  { name = "endpointType", type = "int8", first = 1, last = 2, enum = "EndpointType" },
+  { name = "endpointType", type = "int8", first = 1, last = 2, enum = "EndpointType", in_row = true },
   { name = "includeFencedBrokers", type = "bool", first = 2, last = 2 },
 } }
-schema.apis[60].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle" },
+schema.apis[60].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "clusterId", before = "cluster " }, { form = "value", paths = "controllerId", before = "controller " }, { form = "count", paths = "brokers", argument = "broker" }, { form = "reason", paths = "errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0, short_names = { "error_message", } },
   { name = "endpointType", type = "int8", first = 1, last = 2, enum = "EndpointType" },
-  { name = "clusterId", type = "string", first = 0, last = 2, mark = "clusterId" },
-  { name = "controllerId", type = "int32", first = 0, last = 2 },
+  { name = "clusterId", type = "string", first = 0, last = 2, mark = "clusterId", short_names = { "cluster_id", }, in_row = true },
+  { name = "controllerId", type = "int32", first = 0, last = 2, in_row = true },
   { name = "brokers", type = "struct", first = 0, last = 2, array = true, fields = {
     { name = "brokerId", type = "int32", first = 0, last = 2, mark = "brokerId" },
-    { name = "host", type = "string", first = 0, last = 2, mark = "host" },
-    { name = "port", type = "int32", first = 0, last = 2, mark = "port" },
+    { name = "host", type = "string", first = 0, last = 2, mark = "host", short_names = { "host", }, in_row = true },
+    { name = "port", type = "int32", first = 0, last = 2, mark = "port", short_names = { "port", }, in_row = true },
     { name = "rack", type = "string", first = 0, last = 2, nullable = 0 },
     { name = "isFenced", type = "bool", first = 2, last = 2 },
   } },
   { name = "clusterAuthorizedOperations", type = "int32", first = 0, last = 2 },
 } }
 schema.apis[61] = { name = "DescribeProducers", last = 0, flexible = 0 }
-schema.apis[61].request = { fields = {
+schema.apis[61].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "partitionIndexes", before = " " }, } }, },
+  fields = {
   { name = "topics", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 0, mark = "topic" },
     { name = "partitionIndexes", type = "int32", first = 0, last = 0, array = true, mark = "partition" },
   } },
 } }
-schema.apis[61].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+schema.apis[61].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "value", paths = "topics.partitions.activeProducers.producerId", before = "producer " }, { form = "reason", paths = "topics.partitions.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "topics", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 0, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 0, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 0, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0, short_names = { "error_message", } },
       { name = "activeProducers", type = "struct", first = 0, last = 0, array = true, fields = {
-        { name = "producerId", type = "int64", first = 0, last = 0, mark = "producerId" },
-        { name = "producerEpoch", type = "int32", first = 0, last = 0 },
+        { name = "producerId", type = "int64", first = 0, last = 0, mark = "producerId", short_names = { "producer_id", }, in_row = true },
+        { name = "producerEpoch", type = "int32", first = 0, last = 0, short_names = { "producer_epoch", } },
         { name = "lastSequence", type = "int32", first = 0, last = 0 },
         { name = "lastTimestamp", type = "int64", first = 0, last = 0 },
         { name = "coordinatorEpoch", type = "int32", first = 0, last = 0 },
-        { name = "currentTxnStartOffset", type = "int64", first = 0, last = 0 },
+        { name = "currentTxnStartOffset", type = "int64", first = 0, last = 0, short_names = { "offset", } },
       } },
     } },
   } },
 } }
 schema.apis[62] = { name = "BrokerRegistration", last = 4, flexible = 0 }
-schema.apis[62].request = { fields = {
+schema.apis[62].request = {
+  info = { { form = "group", paths = "", before = "group " }, },
+  fields = {
   { name = "brokerId", type = "int32", first = 0, last = 4 },
-  { name = "clusterId", type = "string", first = 0, last = 4, mark = "clusterId" },
+  { name = "clusterId", type = "string", first = 0, last = 4, mark = "clusterId", short_names = { "cluster_id", } },
   { name = "incarnationId", type = "uuid", first = 0, last = 4 },
   { name = "listeners", type = "struct", first = 0, last = 4, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 4 },
@@ -11596,51 +12326,65 @@ schema.apis[62].request = { fields = {
   { name = "logDirs", type = "uuid", first = 2, last = 4, array = true },
   { name = "previousBrokerEpoch", type = "int64", first = 3, last = 4 },
 } }
-schema.apis[62].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 4, mark = "throttle" },
+schema.apis[62].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 4, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 4, mark = "error" },
   { name = "brokerEpoch", type = "int64", first = 0, last = 4 },
 } }
 schema.apis[63] = { name = "BrokerHeartbeat", last = 2, flexible = 0 }
-schema.apis[63].request = { fields = {
+schema.apis[63].request = {
+  info = { { form = "group", paths = "", before = "group " }, },
+  fields = {
   { name = "brokerId", type = "int32", first = 0, last = 2 },
   { name = "brokerEpoch", type = "int64", first = 0, last = 2 },
-  { name = "currentMetadataOffset", type = "int64", first = 0, last = 2 },
+  { name = "currentMetadataOffset", type = "int64", first = 0, last = 2, short_names = { "offset", } },
   { name = "wantFence", type = "bool", first = 0, last = 2 },
   { name = "wantShutDown", type = "bool", first = 0, last = 2 },
   { name = "offlineLogDirs", type = "uuid", first = 1, last = 2, array = true, tag = 0, tagged = 1 },
   { name = "cordonedLogDirs", type = "uuid", first = 2, last = 2, array = true, tag = 1, tagged = 2, nullable = 2 },
 } }
-schema.apis[63].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle" },
+schema.apis[63].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
   { name = "isCaughtUp", type = "bool", first = 0, last = 2 },
   { name = "isFenced", type = "bool", first = 0, last = 2 },
   { name = "shouldShutDown", type = "bool", first = 0, last = 2 },
 } }
 schema.apis[64] = { name = "UnregisterBroker", last = 0, flexible = 0 }
-schema.apis[64].request = { fields = {
-  { name = "brokerId", type = "int32", first = 0, last = 0 },
+schema.apis[64].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "brokerId", before = "broker " }, },
+  fields = {
+  { name = "brokerId", type = "int32", first = 0, last = 0, in_row = true },
 } }
-schema.apis[64].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+schema.apis[64].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "reason", paths = "errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0, short_names = { "error_message", } },
 } }
 schema.apis[65] = { name = "DescribeTransactions", last = 0, flexible = 0 }
-schema.apis[65].request = { fields = {
-  { name = "transactionalIds", type = "string", first = 0, last = 0, array = true, mark = "transactionalId" },
+schema.apis[65].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "transactionalIds", before = "transaction " }, },
+  fields = {
+  { name = "transactionalIds", type = "string", first = 0, last = 0, array = true, mark = "transactionalId", short_names = { "transactional_id", } },
 } }
-schema.apis[65].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+schema.apis[65].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "transactionStates", parts = { { form = "value", paths = "transactionalId" }, { form = "value", paths = "transactionState", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "transactionStates", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-    { name = "transactionalId", type = "string", first = 0, last = 0, mark = "transactionalId" },
-    { name = "transactionState", type = "string", first = 0, last = 0 },
+    { name = "transactionalId", type = "string", first = 0, last = 0, mark = "transactionalId", short_names = { "transactional_id", }, in_row = true },
+    { name = "transactionState", type = "string", first = 0, last = 0, in_row = true },
     { name = "transactionTimeoutMs", type = "int32", first = 0, last = 0 },
     { name = "transactionStartTimeMs", type = "int64", first = 0, last = 0 },
-    { name = "producerId", type = "int64", first = 0, last = 0, mark = "producerId" },
-    { name = "producerEpoch", type = "int16", first = 0, last = 0, mark = "producerEpoch" },
+    { name = "producerId", type = "int64", first = 0, last = 0, mark = "producerId", short_names = { "producer_id", } },
+    { name = "producerEpoch", type = "int16", first = 0, last = 0, mark = "producerEpoch", short_names = { "producer_epoch", } },
     { name = "topics", type = "struct", first = 0, last = 0, array = true, fields = {
       { name = "topic", type = "string", first = 0, last = 0, mark = "topic" },
       { name = "partitions", type = "int32", first = 0, last = 0, array = true, mark = "partition" },
@@ -11648,43 +12392,53 @@ schema.apis[65].response = { fields = {
   } },
 } }
 schema.apis[66] = { name = "ListTransactions", last = 2, flexible = 0 }
-schema.apis[66].request = { fields = {
+schema.apis[66].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "stateFilters", before = "state " }, { form = "value", paths = "producerIdFilters", before = "producer " }, { form = "value", paths = "transactionalIdPattern", before = "matching " }, },
+  fields = {
   { name = "stateFilters", type = "string", first = 0, last = 2, array = true },
-  { name = "producerIdFilters", type = "int64", first = 0, last = 2, array = true, mark = "producerId" },
+  { name = "producerIdFilters", type = "int64", first = 0, last = 2, array = true, mark = "producerId", short_names = { "producer_id", } },
   { name = "durationFilter", type = "int64", first = 1, last = 2 },
-  { name = "transactionalIdPattern", type = "string", first = 2, last = 2, nullable = 2 },
+  { name = "transactionalIdPattern", type = "string", first = 2, last = 2, nullable = 2, in_row = true },
 } }
-schema.apis[66].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle" },
+schema.apis[66].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "transactionStates", argument = "no transactions", parts = { { form = "value", paths = "transactionalId" }, { form = "value", paths = "transactionState", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
   { name = "unknownStateFilters", type = "string", first = 0, last = 2, array = true },
   { name = "transactionStates", type = "struct", first = 0, last = 2, array = true, fields = {
-    { name = "transactionalId", type = "string", first = 0, last = 2, mark = "transactionalId" },
-    { name = "producerId", type = "int64", first = 0, last = 2, mark = "producerId" },
-    { name = "transactionState", type = "string", first = 0, last = 2 },
+    { name = "transactionalId", type = "string", first = 0, last = 2, mark = "transactionalId", short_names = { "transactional_id", }, in_row = true },
+    { name = "producerId", type = "int64", first = 0, last = 2, mark = "producerId", short_names = { "producer_id", } },
+    { name = "transactionState", type = "string", first = 0, last = 2, in_row = true },
   } },
 } }
 schema.apis[67] = { name = "AllocateProducerIds", last = 0, flexible = 0 }
-schema.apis[67].request = { fields = {
+schema.apis[67].request = {
+  info = { { form = "group", paths = "", before = "group " }, },
+  fields = {
   { name = "brokerId", type = "int32", first = 0, last = 0 },
   { name = "brokerEpoch", type = "int64", first = 0, last = 0 },
 } }
-schema.apis[67].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+schema.apis[67].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "producerIdStart", type = "int64", first = 0, last = 0, mark = "producerId" },
+  { name = "producerIdStart", type = "int64", first = 0, last = 0, mark = "producerId", short_names = { "producer_id", } },
   { name = "producerIdLen", type = "int32", first = 0, last = 0 },
 } }
 schema.apis[68] = { name = "ConsumerGroupHeartbeat", last = 1, flexible = 0 }
-schema.apis[68].request = { fields = {
+schema.apis[68].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "value", paths = "memberEpoch", before = "epoch " }, { form = "value", paths = "memberId", before = "member " }, { form = "value", paths = "instanceId", before = "instance " }, { form = "value", paths = "subscribedTopicNames,subscribedTopicRegex", before = "subscribes to " }, { form = "topics", paths = "topicPartitions", before = "owns ", argument = "nothing", parts = { { form = "topic", paths = "topicId" }, { form = "partitions", paths = "partitions", before = " " }, } }, },
+  fields = {
   { name = "groupId", type = "string", first = 0, last = 1, mark = "group" },
-  { name = "memberId", type = "string", first = 0, last = 1, mark = "member" },
-  { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation", enum = "MemberEpoch" },
-  { name = "instanceId", type = "string", first = 0, last = 1, nullable = 0 },
+  { name = "memberId", type = "string", first = 0, last = 1, mark = "member", short_names = { "member_id", }, in_row = true },
+  { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation", enum = "MemberEpoch", short_names = { "generation", "member_epoch", }, in_row = true },
+  { name = "instanceId", type = "string", first = 0, last = 1, nullable = 0, short_names = { "group_instance_id", }, in_row = true },
   { name = "rackId", type = "string", first = 0, last = 1, nullable = 0 },
   { name = "rebalanceTimeoutMs", type = "int32", first = 0, last = 1 },
   { name = "subscribedTopicNames", type = "string", first = 0, last = 1, array = true, nullable = 0, mark = "topic" },
-  { name = "subscribedTopicRegex", type = "string", first = 1, last = 1, nullable = 1 },
+  { name = "subscribedTopicRegex", type = "string", first = 1, last = 1, nullable = 1, in_row = true },
   { name = "serverAssignor", type = "string", first = 0, last = 1, nullable = 0 },
   { name = "topicPartitions", type = "struct", first = 0, last = 1, array = true, nullable = 0, fields = {
     { name = "topicId", type = "uuid", first = 0, last = 1, mark = "topicId" },
@@ -11692,9 +12446,9 @@ schema.apis[68].request = { fields = {
   } },
 }, alternatives = { { version = 0, flexible = true, fields = {
   { name = "groupId", type = "string", first = 0, last = 0, mark = "group" },
-  { name = "memberId", type = "string", first = 0, last = 0, mark = "member" },
-  { name = "memberEpoch", type = "int32", first = 0, last = 0, mark = "generation", enum = "MemberEpoch" },
-  { name = "instanceId", type = "string", first = 0, last = 0, nullable = 0 },
+  { name = "memberId", type = "string", first = 0, last = 0, mark = "member", short_names = { "member_id", } },
+  { name = "memberEpoch", type = "int32", first = 0, last = 0, mark = "generation", enum = "MemberEpoch", short_names = { "generation", "member_epoch", } },
+  { name = "instanceId", type = "string", first = 0, last = 0, nullable = 0, short_names = { "group_instance_id", } },
   { name = "rackId", type = "string", first = 0, last = 0, nullable = 0 },
   { name = "rebalanceTimeoutMs", type = "int32", first = 0, last = 0 },
   { name = "subscribedTopicNames", type = "string", first = 0, last = 0, array = true, nullable = 0, mark = "topic" },
@@ -11713,12 +12467,14 @@ schema.apis[68].request = { fields = {
     { name = "partitions", type = "int32", first = 0, last = 0, array = true, mark = "partition" },
   } },
 } }, } }
-schema.apis[68].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
+schema.apis[68].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "memberEpoch", before = "epoch " }, { form = "value", paths = "memberId", before = "member " }, { form = "topics", paths = "assignment.topicPartitions", before = "assigned ", argument = "nothing", parts = { { form = "topic", paths = "topicId" }, { form = "partitions", paths = "partitions", before = " " }, } }, { form = "reason", paths = "errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
-  { name = "memberId", type = "string", first = 0, last = 1, nullable = 0, mark = "member" },
-  { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation" },
+  { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0, short_names = { "error_message", } },
+  { name = "memberId", type = "string", first = 0, last = 1, nullable = 0, mark = "member", short_names = { "member_id", }, in_row = true },
+  { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation", short_names = { "generation", "member_epoch", }, in_row = true },
   { name = "heartbeatIntervalMs", type = "int32", first = 0, last = 1 },
   { name = "assignment", type = "struct", first = 0, last = 1, nullable = 0, fields = {
     { name = "topicPartitions", type = "struct", first = 0, last = 1, array = true, fields = {
@@ -11727,11 +12483,11 @@ schema.apis[68].response = { fields = {
     } },
   } },
 }, alternatives = { { version = 0, flexible = true, fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
-  { name = "memberId", type = "string", first = 0, last = 0, nullable = 0, mark = "member" },
-  { name = "memberEpoch", type = "int32", first = 0, last = 0, mark = "generation" },
+  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0, short_names = { "error_message", } },
+  { name = "memberId", type = "string", first = 0, last = 0, nullable = 0, mark = "member", short_names = { "member_id", } },
+  { name = "memberEpoch", type = "int32", first = 0, last = 0, mark = "generation", short_names = { "generation", "member_epoch", } },
   { name = "shouldComputeAssignment", type = "bool", first = 0, last = 0 },
   { name = "heartbeatIntervalMs", type = "int32", first = 0, last = 0 },
   { name = "assignment", type = "struct", first = 0, last = 0, nullable = 0, fields = {
@@ -11749,25 +12505,29 @@ schema.apis[68].response = { fields = {
   } },
 } }, } }
 schema.apis[69] = { name = "ConsumerGroupDescribe", last = 1, flexible = 0 }
-schema.apis[69].request = { fields = {
+schema.apis[69].request = {
+  info = { { form = "group", paths = "groupIds", before = "group " }, },
+  fields = {
   { name = "groupIds", type = "string", first = 0, last = 1, array = true, mark = "group" },
   { name = "includeAuthorizedOperations", type = "bool", first = 0, last = 1 },
 } }
-schema.apis[69].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
+schema.apis[69].response = {
+  info = { { form = "group", paths = "groups.groupId", before = "group " }, { form = "value", paths = "groups.groupState" }, { form = "count", paths = "groups.members", argument = "member" }, { form = "value", paths = "groups.groupEpoch", before = "epoch " }, { form = "reason", paths = "groups.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle", short_names = { "throttle_time", } },
   { name = "groups", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0, short_names = { "error_message", } },
     { name = "groupId", type = "string", first = 0, last = 1, mark = "group" },
-    { name = "groupState", type = "string", first = 0, last = 1 },
-    { name = "groupEpoch", type = "int32", first = 0, last = 1 },
+    { name = "groupState", type = "string", first = 0, last = 1, in_row = true },
+    { name = "groupEpoch", type = "int32", first = 0, last = 1, in_row = true },
     { name = "assignmentEpoch", type = "int32", first = 0, last = 1 },
     { name = "assignorName", type = "string", first = 0, last = 1 },
     { name = "members", type = "struct", first = 0, last = 1, array = true, fields = {
-      { name = "memberId", type = "string", first = 0, last = 1, mark = "member" },
-      { name = "instanceId", type = "string", first = 0, last = 1, nullable = 0 },
+      { name = "memberId", type = "string", first = 0, last = 1, mark = "member", short_names = { "member_id", } },
+      { name = "instanceId", type = "string", first = 0, last = 1, nullable = 0, short_names = { "group_instance_id", } },
       { name = "rackId", type = "string", first = 0, last = 1, nullable = 0 },
-      { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation" },
+      { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation", short_names = { "generation", "member_epoch", } },
       { name = "clientId", type = "string", first = 0, last = 1 },
       { name = "clientHost", type = "string", first = 0, last = 1 },
       { name = "subscribedTopicNames", type = "string", first = 0, last = 1, array = true, mark = "topic" },
@@ -11791,20 +12551,20 @@ schema.apis[69].response = { fields = {
     { name = "authorizedOperations", type = "int32", first = 0, last = 1 },
   } },
 }, alternatives = { { version = 0, flexible = true, fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "groups", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0, short_names = { "error_message", } },
     { name = "groupId", type = "string", first = 0, last = 0, mark = "group" },
     { name = "groupState", type = "string", first = 0, last = 0 },
     { name = "groupEpoch", type = "int32", first = 0, last = 0 },
     { name = "assignmentEpoch", type = "int32", first = 0, last = 0 },
     { name = "assignorName", type = "string", first = 0, last = 0 },
     { name = "members", type = "struct", first = 0, last = 0, array = true, fields = {
-      { name = "memberId", type = "string", first = 0, last = 0, mark = "member" },
-      { name = "instanceId", type = "string", first = 0, last = 0, nullable = 0 },
+      { name = "memberId", type = "string", first = 0, last = 0, mark = "member", short_names = { "member_id", } },
+      { name = "instanceId", type = "string", first = 0, last = 0, nullable = 0, short_names = { "group_instance_id", } },
       { name = "rackId", type = "string", first = 0, last = 0, nullable = 0 },
-      { name = "memberEpoch", type = "int32", first = 0, last = 0, mark = "generation" },
+      { name = "memberEpoch", type = "int32", first = 0, last = 0, mark = "generation", short_names = { "generation", "member_epoch", } },
       { name = "clientId", type = "string", first = 0, last = 0 },
       { name = "clientHost", type = "string", first = 0, last = 0 },
       { name = "subscribedTopicNames", type = "string", first = 0, last = 0, array = true, mark = "topic" },
@@ -11834,7 +12594,9 @@ schema.apis[69].response = { fields = {
   } },
 } }, } }
 schema.apis[70] = { name = "ControllerRegistration", last = 0, flexible = 0 }
-schema.apis[70].request = { fields = {
+schema.apis[70].request = {
+  info = { { form = "group", paths = "", before = "group " }, },
+  fields = {
   { name = "controllerId", type = "int32", first = 0, last = 0 },
   { name = "incarnationId", type = "uuid", first = 0, last = 0 },
   { name = "zkMigrationReady", type = "bool", first = 0, last = 0 },
@@ -11850,40 +12612,52 @@ schema.apis[70].request = { fields = {
     { name = "maxSupportedVersion", type = "int16", first = 0, last = 0 },
   } },
 } }
-schema.apis[70].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+schema.apis[70].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "reason", paths = "errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0, short_names = { "error_message", } },
 } }
 schema.apis[71] = { name = "GetTelemetrySubscriptions", last = 0, flexible = 0 }
-schema.apis[71].request = { fields = {
-  { name = "clientInstanceId", type = "uuid", first = 0, last = 0 },
+schema.apis[71].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "clientInstanceId", before = "instance " }, },
+  fields = {
+  { name = "clientInstanceId", type = "uuid", first = 0, last = 0, in_row = true },
 } }
-schema.apis[71].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+schema.apis[71].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "subscriptionId", before = "subscription " }, { form = "value", paths = "pushIntervalMs", before = "every ", after = " ms" }, { form = "count", paths = "requestedMetrics", argument = "metric" }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
   { name = "clientInstanceId", type = "uuid", first = 0, last = 0 },
-  { name = "subscriptionId", type = "int32", first = 0, last = 0 },
+  { name = "subscriptionId", type = "int32", first = 0, last = 0, in_row = true },
   { name = "acceptedCompressionTypes", type = "int8", first = 0, last = 0, array = true, enum = "CompressionType" },
-  { name = "pushIntervalMs", type = "int32", first = 0, last = 0 },
+  { name = "pushIntervalMs", type = "int32", first = 0, last = 0, in_row = true },
   { name = "telemetryMaxBytes", type = "int32", first = 0, last = 0 },
   { name = "deltaTemporality", type = "bool", first = 0, last = 0 },
   { name = "requestedMetrics", type = "string", first = 0, last = 0, array = true },
 } }
 schema.apis[72] = { name = "PushTelemetry", last = 0, flexible = 0 }
-schema.apis[72].request = { fields = {
-  { name = "clientInstanceId", type = "uuid", first = 0, last = 0 },
+schema.apis[72].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "clientInstanceId", before = "instance " }, { form = "choice", paths = "terminating", argument = "terminating/" }, },
+  fields = {
+  { name = "clientInstanceId", type = "uuid", first = 0, last = 0, in_row = true },
   { name = "subscriptionId", type = "int32", first = 0, last = 0 },
-  { name = "terminating", type = "bool", first = 0, last = 0 },
+  { name = "terminating", type = "bool", first = 0, last = 0, in_row = true },
   { name = "compressionType", type = "int8", first = 0, last = 0, enum = "CompressionType" },
   { name = "metrics", type = "bytes", first = 0, last = 0 },
 } }
-schema.apis[72].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+schema.apis[72].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
 } }
 schema.apis[73] = { name = "AssignReplicasToDirs", last = 0, flexible = 0 }
-schema.apis[73].request = { fields = {
+schema.apis[73].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "directories.topics", parts = { { form = "topic", paths = "topicId" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, },
+  fields = {
   { name = "brokerId", type = "int32", first = 0, last = 0 },
   { name = "brokerEpoch", type = "int64", first = 0, last = 0 },
   { name = "directories", type = "struct", first = 0, last = 0, array = true, fields = {
@@ -11896,8 +12670,10 @@ schema.apis[73].request = { fields = {
     } },
   } },
 } }
-schema.apis[73].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+schema.apis[73].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "directories.topics", parts = { { form = "topic", paths = "topicId" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
   { name = "directories", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "id", type = "uuid", first = 0, last = 0 },
@@ -11911,19 +12687,25 @@ schema.apis[73].response = { fields = {
   } },
 } }
 schema.apis[74] = { name = "ListConfigResources", last = 1, flexible = 0 }
-schema.apis[74].request = { fields = {
+schema.apis[74].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "resourceTypes" }, },
+  fields = {
   { name = "resourceTypes", type = "int8", first = 1, last = 1, array = true, enum = "ConfigResourceType" },
 } }
-schema.apis[74].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
+schema.apis[74].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "each", paths = "configResources", parts = { { form = "value", paths = "resourceType" }, { form = "value", paths = "resourceName", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
   { name = "configResources", type = "struct", first = 0, last = 1, array = true, fields = {
-    { name = "resourceName", type = "string", first = 0, last = 1 },
-    { name = "resourceType", type = "int8", first = 1, last = 1, enum = "ConfigResourceType" },
+    { name = "resourceName", type = "string", first = 0, last = 1, in_row = true },
+    { name = "resourceType", type = "int8", first = 1, last = 1, enum = "ConfigResourceType", in_row = true },
   } },
 } }
 schema.apis[75] = { name = "DescribeTopicPartitions", last = 0, flexible = 0 }
-schema.apis[75].request = { fields = {
+schema.apis[75].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", argument = "all topics", parts = { { form = "topic", paths = "name" }, { form = "partitions", paths = "", before = " " }, } }, },
+  fields = {
   { name = "topics", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 0, mark = "topic" },
   } },
@@ -11933,8 +12715,10 @@ schema.apis[75].request = { fields = {
     { name = "partitionIndex", type = "int32", first = 0, last = 0, mark = "partition" },
   } },
 } }
-schema.apis[75].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+schema.apis[75].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "name,topicId" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "topics", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
     { name = "name", type = "string", first = 0, last = 0, nullable = 0, mark = "topic" },
@@ -11943,7 +12727,7 @@ schema.apis[75].response = { fields = {
     { name = "partitions", type = "struct", first = 0, last = 0, array = true, fields = {
       { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
       { name = "partitionIndex", type = "int32", first = 0, last = 0, mark = "partition" },
-      { name = "leaderId", type = "int32", first = 0, last = 0 },
+      { name = "leaderId", type = "int32", first = 0, last = 0, short_names = { "leader_id", }, in_row = true },
       { name = "leaderEpoch", type = "int32", first = 0, last = 0 },
       { name = "replicaNodes", type = "int32", first = 0, last = 0, array = true },
       { name = "isrNodes", type = "int32", first = 0, last = 0, array = true },
@@ -11959,19 +12743,23 @@ schema.apis[75].response = { fields = {
   } },
 } }
 schema.apis[76] = { name = "ShareGroupHeartbeat", last = 1, flexible = 0 }
-schema.apis[76].request = { fields = {
+schema.apis[76].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "value", paths = "memberEpoch", before = "epoch " }, { form = "value", paths = "memberId", before = "member " }, { form = "value", paths = "subscribedTopicNames", before = "subscribes to " }, },
+  fields = {
   { name = "groupId", type = "string", first = 0, last = 1, mark = "group" },
-  { name = "memberId", type = "string", first = 0, last = 1, mark = "member" },
-  { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation", enum = "MemberEpoch" },
+  { name = "memberId", type = "string", first = 0, last = 1, mark = "member", short_names = { "member_id", }, in_row = true },
+  { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation", enum = "MemberEpoch", short_names = { "generation", "member_epoch", }, in_row = true },
   { name = "rackId", type = "string", first = 0, last = 1, nullable = 0 },
   { name = "subscribedTopicNames", type = "string", first = 0, last = 1, array = true, nullable = 0, mark = "topic" },
 } }
-schema.apis[76].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
+schema.apis[76].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "memberEpoch", before = "epoch " }, { form = "value", paths = "memberId", before = "member " }, { form = "topics", paths = "assignment.topicPartitions", before = "assigned ", argument = "nothing", parts = { { form = "topic", paths = "topicId" }, { form = "partitions", paths = "partitions", before = " " }, } }, { form = "reason", paths = "errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
-  { name = "memberId", type = "string", first = 0, last = 1, nullable = 0, mark = "member" },
-  { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation" },
+  { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0, short_names = { "error_message", } },
+  { name = "memberId", type = "string", first = 0, last = 1, nullable = 0, mark = "member", short_names = { "member_id", }, in_row = true },
+  { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation", short_names = { "generation", "member_epoch", }, in_row = true },
   { name = "heartbeatIntervalMs", type = "int32", first = 0, last = 1 },
   { name = "assignment", type = "struct", first = 0, last = 1, nullable = 0, fields = {
     { name = "topicPartitions", type = "struct", first = 0, last = 1, array = true, fields = {
@@ -11981,24 +12769,28 @@ schema.apis[76].response = { fields = {
   } },
 } }
 schema.apis[77] = { name = "ShareGroupDescribe", last = 1, flexible = 0 }
-schema.apis[77].request = { fields = {
+schema.apis[77].request = {
+  info = { { form = "group", paths = "groupIds", before = "group " }, },
+  fields = {
   { name = "groupIds", type = "string", first = 0, last = 1, array = true, mark = "group" },
   { name = "includeAuthorizedOperations", type = "bool", first = 0, last = 1 },
 } }
-schema.apis[77].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
+schema.apis[77].response = {
+  info = { { form = "group", paths = "groups.groupId", before = "group " }, { form = "value", paths = "groups.groupState" }, { form = "count", paths = "groups.members", argument = "member" }, { form = "value", paths = "groups.groupEpoch", before = "epoch " }, { form = "reason", paths = "groups.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle", short_names = { "throttle_time", } },
   { name = "groups", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0, short_names = { "error_message", } },
     { name = "groupId", type = "string", first = 0, last = 1, mark = "group" },
-    { name = "groupState", type = "string", first = 0, last = 1 },
-    { name = "groupEpoch", type = "int32", first = 0, last = 1 },
+    { name = "groupState", type = "string", first = 0, last = 1, in_row = true },
+    { name = "groupEpoch", type = "int32", first = 0, last = 1, in_row = true },
     { name = "assignmentEpoch", type = "int32", first = 0, last = 1 },
     { name = "assignorName", type = "string", first = 0, last = 1 },
     { name = "members", type = "struct", first = 0, last = 1, array = true, fields = {
-      { name = "memberId", type = "string", first = 0, last = 1, mark = "member" },
+      { name = "memberId", type = "string", first = 0, last = 1, mark = "member", short_names = { "member_id", } },
       { name = "rackId", type = "string", first = 0, last = 1, nullable = 0 },
-      { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation" },
+      { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation", short_names = { "generation", "member_epoch", } },
       { name = "clientId", type = "string", first = 0, last = 1 },
       { name = "clientHost", type = "string", first = 0, last = 1 },
       { name = "subscribedTopicNames", type = "string", first = 0, last = 1, array = true, mark = "topic" },
@@ -12014,9 +12806,11 @@ schema.apis[77].response = { fields = {
   } },
 } }
 schema.apis[78] = { name = "ShareFetch", last = 2, flexible = 0 }
-schema.apis[78].request = { fields = {
+schema.apis[78].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "value", paths = "memberId", before = "member " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicId" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "each", paths = "topics.partitions.acknowledgementBatches", before = "acknowledges ", parts = { { form = "value", paths = "firstOffset" }, { form = "value", paths = "lastOffset", before = "-" }, { form = "value", paths = "acknowledgeTypes", before = " " }, } }, },
+  fields = {
   { name = "groupId", type = "string", first = 0, last = 2, nullable = 0, mark = "group" },
-  { name = "memberId", type = "string", first = 0, last = 2, nullable = 0, mark = "member" },
+  { name = "memberId", type = "string", first = 0, last = 2, nullable = 0, mark = "member", short_names = { "member_id", }, in_row = true },
   { name = "shareSessionEpoch", type = "int32", first = 0, last = 2, mark = "sessionEpoch", enum = "FetchSessionEpoch" },
   { name = "maxWaitMs", type = "int32", first = 0, last = 2, mark = "maxWait" },
   { name = "minBytes", type = "int32", first = 0, last = 2, mark = "minBytes" },
@@ -12031,8 +12825,8 @@ schema.apis[78].request = { fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 2, mark = "partition" },
       { name = "partitionMaxBytes", type = "int32", first = 0, last = 0 },
       { name = "acknowledgementBatches", type = "struct", first = 0, last = 2, array = true, fields = {
-        { name = "firstOffset", type = "int64", first = 0, last = 2 },
-        { name = "lastOffset", type = "int64", first = 0, last = 2 },
+        { name = "firstOffset", type = "int64", first = 0, last = 2, short_names = { "offset", }, in_row = true },
+        { name = "lastOffset", type = "int64", first = 0, last = 2, short_names = { "offset", }, in_row = true },
         { name = "acknowledgeTypes", type = "int8", first = 0, last = 2, array = true, enum = "AcknowledgeType" },
       } },
     } },
@@ -12042,42 +12836,46 @@ schema.apis[78].request = { fields = {
     { name = "partitions", type = "int32", first = 0, last = 2, array = true, mark = "partition" },
   } },
 } }
-schema.apis[78].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle" },
+schema.apis[78].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "responses", parts = { { form = "topic", paths = "topicId" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "each", paths = "responses.partitions.acquiredRecords", before = "acquired ", parts = { { form = "value", paths = "firstOffset" }, { form = "value", paths = "lastOffset", before = "-" }, } }, { form = "reason", paths = "errorMessage,responses.partitions.errorMessage,responses.partitions.acknowledgeErrorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0, short_names = { "error_message", } },
   { name = "acquisitionLockTimeoutMs", type = "int32", first = 1, last = 2 },
   { name = "responses", type = "struct", first = 0, last = 2, array = true, fields = {
     { name = "topicId", type = "uuid", first = 0, last = 2, mark = "topicId" },
     { name = "partitions", type = "struct", first = 0, last = 2, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 2, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0, short_names = { "error_message", } },
       { name = "acknowledgeErrorCode", type = "int16", first = 0, last = 2, mark = "error" },
-      { name = "acknowledgeErrorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0 },
+      { name = "acknowledgeErrorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0, short_names = { "error_message", } },
       { name = "currentLeader", type = "struct", first = 0, last = 2, fields = {
-        { name = "leaderId", type = "int32", first = 0, last = 2 },
+        { name = "leaderId", type = "int32", first = 0, last = 2, short_names = { "leader_id", } },
         { name = "leaderEpoch", type = "int32", first = 0, last = 2 },
       } },
       { name = "records", type = "records", first = 0, last = 2, nullable = 0, last_nullable = 0 },
       { name = "acquiredRecords", type = "struct", first = 0, last = 2, array = true, fields = {
-        { name = "firstOffset", type = "int64", first = 0, last = 2 },
-        { name = "lastOffset", type = "int64", first = 0, last = 2 },
+        { name = "firstOffset", type = "int64", first = 0, last = 2, short_names = { "offset", }, in_row = true },
+        { name = "lastOffset", type = "int64", first = 0, last = 2, short_names = { "offset", }, in_row = true },
         { name = "deliveryCount", type = "int16", first = 0, last = 2 },
       } },
     } },
   } },
   { name = "nodeEndpoints", type = "struct", first = 0, last = 2, array = true, fields = {
     { name = "nodeId", type = "int32", first = 0, last = 2, mark = "brokerId" },
-    { name = "host", type = "string", first = 0, last = 2, mark = "host" },
-    { name = "port", type = "int32", first = 0, last = 2, mark = "port" },
+    { name = "host", type = "string", first = 0, last = 2, mark = "host", short_names = { "host", } },
+    { name = "port", type = "int32", first = 0, last = 2, mark = "port", short_names = { "port", } },
     { name = "rack", type = "string", first = 0, last = 2, nullable = 0 },
   } },
 } }
 schema.apis[79] = { name = "ShareAcknowledge", last = 2, flexible = 0 }
-schema.apis[79].request = { fields = {
+schema.apis[79].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "value", paths = "memberId", before = "member " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicId" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "each", paths = "topics.partitions.acknowledgementBatches", before = "acknowledges ", parts = { { form = "value", paths = "firstOffset" }, { form = "value", paths = "lastOffset", before = "-" }, { form = "value", paths = "acknowledgeTypes", before = " " }, } }, },
+  fields = {
   { name = "groupId", type = "string", first = 0, last = 2, nullable = 0, mark = "group" },
-  { name = "memberId", type = "string", first = 0, last = 2, nullable = 0, mark = "member" },
+  { name = "memberId", type = "string", first = 0, last = 2, nullable = 0, mark = "member", short_names = { "member_id", }, in_row = true },
   { name = "shareSessionEpoch", type = "int32", first = 0, last = 2, mark = "sessionEpoch", enum = "FetchSessionEpoch" },
   { name = "isRenewAck", type = "bool", first = 2, last = 2 },
   { name = "topics", type = "struct", first = 0, last = 2, array = true, fields = {
@@ -12085,69 +12883,81 @@ schema.apis[79].request = { fields = {
     { name = "partitions", type = "struct", first = 0, last = 2, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 2, mark = "partition" },
       { name = "acknowledgementBatches", type = "struct", first = 0, last = 2, array = true, fields = {
-        { name = "firstOffset", type = "int64", first = 0, last = 2 },
-        { name = "lastOffset", type = "int64", first = 0, last = 2 },
+        { name = "firstOffset", type = "int64", first = 0, last = 2, short_names = { "offset", }, in_row = true },
+        { name = "lastOffset", type = "int64", first = 0, last = 2, short_names = { "offset", }, in_row = true },
         { name = "acknowledgeTypes", type = "int8", first = 0, last = 2, array = true, enum = "AcknowledgeType" },
       } },
     } },
   } },
 } }
-schema.apis[79].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle" },
+schema.apis[79].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "responses", parts = { { form = "topic", paths = "topicId" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "reason", paths = "errorMessage,responses.partitions.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0, short_names = { "error_message", } },
   { name = "acquisitionLockTimeoutMs", type = "int32", first = 2, last = 2 },
   { name = "responses", type = "struct", first = 0, last = 2, array = true, fields = {
     { name = "topicId", type = "uuid", first = 0, last = 2, mark = "topicId" },
     { name = "partitions", type = "struct", first = 0, last = 2, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 2, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0, short_names = { "error_message", } },
       { name = "currentLeader", type = "struct", first = 0, last = 2, fields = {
-        { name = "leaderId", type = "int32", first = 0, last = 2 },
+        { name = "leaderId", type = "int32", first = 0, last = 2, short_names = { "leader_id", } },
         { name = "leaderEpoch", type = "int32", first = 0, last = 2 },
       } },
     } },
   } },
   { name = "nodeEndpoints", type = "struct", first = 0, last = 2, array = true, fields = {
     { name = "nodeId", type = "int32", first = 0, last = 2, mark = "brokerId" },
-    { name = "host", type = "string", first = 0, last = 2, mark = "host" },
-    { name = "port", type = "int32", first = 0, last = 2, mark = "port" },
+    { name = "host", type = "string", first = 0, last = 2, mark = "host", short_names = { "host", } },
+    { name = "port", type = "int32", first = 0, last = 2, mark = "port", short_names = { "port", } },
     { name = "rack", type = "string", first = 0, last = 2, nullable = 0 },
   } },
 } }
 schema.apis[80] = { name = "AddRaftVoter", last = 1, flexible = 0 }
-schema.apis[80].request = { fields = {
-  { name = "clusterId", type = "string", first = 0, last = 1, nullable = 0, mark = "clusterId" },
+schema.apis[80].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "voterId", before = "voter " }, { form = "each", paths = "listeners", parts = { { form = "value", paths = "host" }, { form = "value", paths = "port", before = ":" }, } }, },
+  fields = {
+  { name = "clusterId", type = "string", first = 0, last = 1, nullable = 0, mark = "clusterId", short_names = { "cluster_id", } },
   { name = "timeoutMs", type = "int32", first = 0, last = 1 },
-  { name = "voterId", type = "int32", first = 0, last = 1 },
+  { name = "voterId", type = "int32", first = 0, last = 1, in_row = true },
   { name = "voterDirectoryId", type = "uuid", first = 0, last = 1 },
   { name = "listeners", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 1 },
-    { name = "host", type = "string", first = 0, last = 1 },
-    { name = "port", type = "uint16", first = 0, last = 1 },
+    { name = "host", type = "string", first = 0, last = 1, in_row = true },
+    { name = "port", type = "uint16", first = 0, last = 1, in_row = true },
   } },
   { name = "ackWhenCommitted", type = "bool", first = 1, last = 1 },
 } }
-schema.apis[80].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
+schema.apis[80].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "reason", paths = "errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0, short_names = { "error_message", } },
 } }
 schema.apis[81] = { name = "RemoveRaftVoter", last = 0, flexible = 0 }
-schema.apis[81].request = { fields = {
-  { name = "clusterId", type = "string", first = 0, last = 0, nullable = 0, mark = "clusterId" },
-  { name = "voterId", type = "int32", first = 0, last = 0 },
+schema.apis[81].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "voterId", before = "voter " }, },
+  fields = {
+  { name = "clusterId", type = "string", first = 0, last = 0, nullable = 0, mark = "clusterId", short_names = { "cluster_id", } },
+  { name = "voterId", type = "int32", first = 0, last = 0, in_row = true },
   { name = "voterDirectoryId", type = "uuid", first = 0, last = 0 },
 } }
-schema.apis[81].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+schema.apis[81].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "reason", paths = "errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0, short_names = { "error_message", } },
 } }
 schema.apis[82] = { name = "UpdateRaftVoter", last = 0, flexible = 0 }
-schema.apis[82].request = { fields = {
-  { name = "clusterId", type = "string", first = 0, last = 0, nullable = 0, mark = "clusterId" },
+schema.apis[82].request = {
+  info = { { form = "group", paths = "", before = "group " }, },
+  fields = {
+  { name = "clusterId", type = "string", first = 0, last = 0, nullable = 0, mark = "clusterId", short_names = { "cluster_id", } },
   { name = "currentLeaderEpoch", type = "int32", first = 0, last = 0 },
   { name = "voterId", type = "int32", first = 0, last = 0 },
   { name = "voterDirectoryId", type = "uuid", first = 0, last = 0 },
@@ -12161,40 +12971,48 @@ schema.apis[82].request = { fields = {
     { name = "maxSupportedVersion", type = "int16", first = 0, last = 0 },
   } },
 } }
-schema.apis[82].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+schema.apis[82].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "reason", paths = "", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
   { name = "currentLeader", type = "struct", first = 0, last = 0, tag = 0, tagged = 0, fields = {
-    { name = "leaderId", type = "int32", first = 0, last = 0 },
+    { name = "leaderId", type = "int32", first = 0, last = 0, short_names = { "leader_id", } },
     { name = "leaderEpoch", type = "int32", first = 0, last = 0 },
     { name = "host", type = "string", first = 0, last = 0 },
     { name = "port", type = "int32", first = 0, last = 0 },
   } },
 } }
 schema.apis[83] = { name = "InitializeShareGroupState", last = 0, flexible = 0 }
-schema.apis[83].request = { fields = {
+schema.apis[83].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicId" }, { form = "partitions", paths = "partitions.partition", before = " ", argument = "startOffset" }, } }, },
+  fields = {
   { name = "groupId", type = "string", first = 0, last = 0, mark = "group" },
   { name = "topics", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "topicId", type = "uuid", first = 0, last = 0, mark = "topicId" },
     { name = "partitions", type = "struct", first = 0, last = 0, array = true, fields = {
       { name = "partition", type = "int32", first = 0, last = 0, mark = "partition" },
       { name = "stateEpoch", type = "int32", first = 0, last = 0 },
-      { name = "startOffset", type = "int64", first = 0, last = 0 },
+      { name = "startOffset", type = "int64", first = 0, last = 0, short_names = { "offset", }, in_row = true },
     } },
   } },
 } }
-schema.apis[83].response = { fields = {
+schema.apis[83].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "results", parts = { { form = "topic", paths = "topicId" }, { form = "partitions", paths = "partitions.partition", before = " " }, } }, { form = "reason", paths = "results.partitions.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
   { name = "results", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "topicId", type = "uuid", first = 0, last = 0, mark = "topicId" },
     { name = "partitions", type = "struct", first = 0, last = 0, array = true, fields = {
       { name = "partition", type = "int32", first = 0, last = 0, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0, short_names = { "error_message", } },
     } },
   } },
 } }
 schema.apis[84] = { name = "ReadShareGroupState", last = 0, flexible = 0 }
-schema.apis[84].request = { fields = {
+schema.apis[84].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicId" }, { form = "partitions", paths = "partitions.partition", before = " " }, } }, },
+  fields = {
   { name = "groupId", type = "string", first = 0, last = 0, mark = "group" },
   { name = "topics", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "topicId", type = "uuid", first = 0, last = 0, mark = "topicId" },
@@ -12204,18 +13022,20 @@ schema.apis[84].request = { fields = {
     } },
   } },
 } }
-schema.apis[84].response = { fields = {
+schema.apis[84].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "results", parts = { { form = "topic", paths = "topicId" }, { form = "partitions", paths = "partitions.partition", before = " ", argument = "startOffset" }, } }, { form = "reason", paths = "results.partitions.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
   { name = "results", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "topicId", type = "uuid", first = 0, last = 0, mark = "topicId" },
     { name = "partitions", type = "struct", first = 0, last = 0, array = true, fields = {
       { name = "partition", type = "int32", first = 0, last = 0, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0, short_names = { "error_message", } },
       { name = "stateEpoch", type = "int32", first = 0, last = 0 },
-      { name = "startOffset", type = "int64", first = 0, last = 0 },
+      { name = "startOffset", type = "int64", first = 0, last = 0, short_names = { "offset", }, in_row = true },
       { name = "stateBatches", type = "struct", first = 0, last = 0, array = true, fields = {
-        { name = "firstOffset", type = "int64", first = 0, last = 0 },
-        { name = "lastOffset", type = "int64", first = 0, last = 0 },
+        { name = "firstOffset", type = "int64", first = 0, last = 0, short_names = { "offset", } },
+        { name = "lastOffset", type = "int64", first = 0, last = 0, short_names = { "offset", } },
         { name = "deliveryState", type = "int8", first = 0, last = 0, enum = "ShareRecordState" },
         { name = "deliveryCount", type = "int16", first = 0, last = 0 },
       } },
@@ -12223,7 +13043,9 @@ schema.apis[84].response = { fields = {
   } },
 } }
 schema.apis[85] = { name = "WriteShareGroupState", last = 1, flexible = 0 }
-schema.apis[85].request = { fields = {
+schema.apis[85].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicId" }, { form = "partitions", paths = "partitions.partition", before = " ", argument = "startOffset" }, } }, },
+  fields = {
   { name = "groupId", type = "string", first = 0, last = 1, mark = "group" },
   { name = "topics", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "topicId", type = "uuid", first = 0, last = 1, mark = "topicId" },
@@ -12231,29 +13053,33 @@ schema.apis[85].request = { fields = {
       { name = "partition", type = "int32", first = 0, last = 1, mark = "partition" },
       { name = "stateEpoch", type = "int32", first = 0, last = 1 },
       { name = "leaderEpoch", type = "int32", first = 0, last = 1 },
-      { name = "startOffset", type = "int64", first = 0, last = 1 },
+      { name = "startOffset", type = "int64", first = 0, last = 1, short_names = { "offset", }, in_row = true },
       { name = "deliveryCompleteCount", type = "int32", first = 1, last = 1 },
       { name = "stateBatches", type = "struct", first = 0, last = 1, array = true, fields = {
-        { name = "firstOffset", type = "int64", first = 0, last = 1 },
-        { name = "lastOffset", type = "int64", first = 0, last = 1 },
+        { name = "firstOffset", type = "int64", first = 0, last = 1, short_names = { "offset", } },
+        { name = "lastOffset", type = "int64", first = 0, last = 1, short_names = { "offset", } },
         { name = "deliveryState", type = "int8", first = 0, last = 1, enum = "ShareRecordState" },
         { name = "deliveryCount", type = "int16", first = 0, last = 1 },
       } },
     } },
   } },
 } }
-schema.apis[85].response = { fields = {
+schema.apis[85].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "results", parts = { { form = "topic", paths = "topicId" }, { form = "partitions", paths = "partitions.partition", before = " " }, } }, { form = "reason", paths = "results.partitions.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
   { name = "results", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "topicId", type = "uuid", first = 0, last = 1, mark = "topicId" },
     { name = "partitions", type = "struct", first = 0, last = 1, array = true, fields = {
       { name = "partition", type = "int32", first = 0, last = 1, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0, short_names = { "error_message", } },
     } },
   } },
 } }
 schema.apis[86] = { name = "DeleteShareGroupState", last = 0, flexible = 0 }
-schema.apis[86].request = { fields = {
+schema.apis[86].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicId" }, { form = "partitions", paths = "partitions.partition", before = " " }, } }, },
+  fields = {
   { name = "groupId", type = "string", first = 0, last = 0, mark = "group" },
   { name = "topics", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "topicId", type = "uuid", first = 0, last = 0, mark = "topicId" },
@@ -12262,18 +13088,22 @@ schema.apis[86].request = { fields = {
     } },
   } },
 } }
-schema.apis[86].response = { fields = {
+schema.apis[86].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "results", parts = { { form = "topic", paths = "topicId" }, { form = "partitions", paths = "partitions.partition", before = " " }, } }, { form = "reason", paths = "results.partitions.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
   { name = "results", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "topicId", type = "uuid", first = 0, last = 0, mark = "topicId" },
     { name = "partitions", type = "struct", first = 0, last = 0, array = true, fields = {
       { name = "partition", type = "int32", first = 0, last = 0, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0, short_names = { "error_message", } },
     } },
   } },
 } }
 schema.apis[87] = { name = "ReadShareGroupStateSummary", last = 1, flexible = 0 }
-schema.apis[87].request = { fields = {
+schema.apis[87].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicId" }, { form = "partitions", paths = "partitions.partition", before = " " }, } }, },
+  fields = {
   { name = "groupId", type = "string", first = 0, last = 1, mark = "group" },
   { name = "topics", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "topicId", type = "uuid", first = 0, last = 1, mark = "topicId" },
@@ -12283,16 +13113,18 @@ schema.apis[87].request = { fields = {
     } },
   } },
 } }
-schema.apis[87].response = { fields = {
+schema.apis[87].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "results", parts = { { form = "topic", paths = "topicId" }, { form = "partitions", paths = "partitions.partition", before = " ", argument = "startOffset" }, } }, { form = "reason", paths = "results.partitions.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
   { name = "results", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "topicId", type = "uuid", first = 0, last = 1, mark = "topicId" },
     { name = "partitions", type = "struct", first = 0, last = 1, array = true, fields = {
       { name = "partition", type = "int32", first = 0, last = 1, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0, short_names = { "error_message", } },
       { name = "stateEpoch", type = "int32", first = 0, last = 1 },
       { name = "leaderEpoch", type = "int32", first = 0, last = 1 },
-      { name = "startOffset", type = "int64", first = 0, last = 1 },
+      { name = "startOffset", type = "int64", first = 0, last = 1, short_names = { "offset", }, in_row = true },
       { name = "deliveryCompleteCount", type = "int32", first = 1, last = 1 },
     } },
   } },
@@ -12302,19 +13134,21 @@ schema.apis[87].response = { fields = {
     { name = "partitions", type = "struct", first = 0, last = 0, array = true, fields = {
       { name = "partition", type = "int32", first = 0, last = 0, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0, short_names = { "error_message", } },
       { name = "stateEpoch", type = "int32", first = 0, last = 0 },
-      { name = "startOffset", type = "int64", first = 0, last = 0 },
+      { name = "startOffset", type = "int64", first = 0, last = 0, short_names = { "offset", } },
     } },
   } },
 } }, } }
 schema.apis[88] = { name = "StreamsGroupHeartbeat", last = 1, flexible = 0 }
-schema.apis[88].request = { fields = {
+schema.apis[88].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "value", paths = "memberEpoch", before = "epoch " }, { form = "value", paths = "memberId", before = "member " }, { form = "choice", paths = "shutdownApplication", argument = "shuts down the application/" }, { form = "each", paths = "activeTasks", before = "owns ", argument = "nothing", parts = { { form = "value", paths = "subtopologyId" }, { form = "partitions", paths = "partitions", before = " " }, } }, },
+  fields = {
   { name = "groupId", type = "string", first = 0, last = 1, mark = "group" },
-  { name = "memberId", type = "string", first = 0, last = 1, mark = "member" },
-  { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation", enum = "MemberEpoch" },
+  { name = "memberId", type = "string", first = 0, last = 1, mark = "member", short_names = { "member_id", }, in_row = true },
+  { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation", enum = "MemberEpoch", short_names = { "generation", "member_epoch", }, in_row = true },
   { name = "endpointInformationEpoch", type = "int32", first = 0, last = 1 },
-  { name = "instanceId", type = "string", first = 0, last = 1, nullable = 0 },
+  { name = "instanceId", type = "string", first = 0, last = 1, nullable = 0, short_names = { "group_instance_id", } },
   { name = "rackId", type = "string", first = 0, last = 1, nullable = 0 },
   { name = "rebalanceTimeoutMs", type = "int32", first = 0, last = 1 },
   { name = "topology", type = "struct", first = 0, last = 1, nullable = 0, fields = {
@@ -12350,7 +13184,7 @@ schema.apis[88].request = { fields = {
     } },
   } },
   { name = "activeTasks", type = "struct", first = 0, last = 1, array = true, nullable = 0, fields = {
-    { name = "subtopologyId", type = "string", first = 0, last = 1 },
+    { name = "subtopologyId", type = "string", first = 0, last = 1, in_row = true },
     { name = "partitions", type = "int32", first = 0, last = 1, array = true, mark = "partition" },
   } },
   { name = "standbyTasks", type = "struct", first = 0, last = 1, array = true, nullable = 0, fields = {
@@ -12373,35 +13207,37 @@ schema.apis[88].request = { fields = {
   { name = "taskOffsets", type = "struct", first = 0, last = 1, array = true, nullable = 0, fields = {
     { name = "subtopologyId", type = "string", first = 0, last = 1 },
     { name = "partition", type = "int32", first = 0, last = 1, mark = "partition" },
-    { name = "offset", type = "int64", first = 0, last = 1 },
+    { name = "offset", type = "int64", first = 0, last = 1, short_names = { "offset", } },
   } },
   { name = "taskEndOffsets", type = "struct", first = 0, last = 1, array = true, nullable = 0, fields = {
     { name = "subtopologyId", type = "string", first = 0, last = 1 },
     { name = "partition", type = "int32", first = 0, last = 1, mark = "partition" },
-    { name = "offset", type = "int64", first = 0, last = 1 },
+    { name = "offset", type = "int64", first = 0, last = 1, short_names = { "offset", } },
   } },
-  { name = "shutdownApplication", type = "bool", first = 0, last = 1 },
+  { name = "shutdownApplication", type = "bool", first = 0, last = 1, in_row = true },
 } }
-schema.apis[88].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
+schema.apis[88].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "memberEpoch", before = "epoch " }, { form = "value", paths = "memberId", before = "member " }, { form = "value", paths = "status.statusCode" }, { form = "each", paths = "activeTasks", before = "assigned ", argument = "nothing", parts = { { form = "value", paths = "subtopologyId" }, { form = "partitions", paths = "partitions", before = " " }, } }, { form = "each", paths = "standbyTasks", before = "standby ", parts = { { form = "value", paths = "subtopologyId" }, { form = "partitions", paths = "partitions", before = " " }, } }, { form = "reason", paths = "errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
-  { name = "memberId", type = "string", first = 0, last = 1, mark = "member" },
-  { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation" },
+  { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0, short_names = { "error_message", } },
+  { name = "memberId", type = "string", first = 0, last = 1, mark = "member", short_names = { "member_id", }, in_row = true },
+  { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation", short_names = { "generation", "member_epoch", }, in_row = true },
   { name = "heartbeatIntervalMs", type = "int32", first = 0, last = 1 },
   { name = "acceptableRecoveryLagLegacy", type = "int32", first = 0, last = 0 },
   { name = "taskOffsetIntervalMs", type = "int32", first = 0, last = 1 },
   { name = "acceptableRecoveryLag", type = "int64", first = 1, last = 1 },
   { name = "status", type = "struct", first = 0, last = 1, array = true, nullable = 0, fields = {
-    { name = "statusCode", type = "int8", first = 0, last = 1, enum = "StreamsStatus" },
+    { name = "statusCode", type = "int8", first = 0, last = 1, enum = "StreamsStatus", in_row = true },
     { name = "statusDetail", type = "string", first = 0, last = 1, free_text = true },
   } },
   { name = "activeTasks", type = "struct", first = 0, last = 1, array = true, nullable = 0, fields = {
-    { name = "subtopologyId", type = "string", first = 0, last = 1 },
+    { name = "subtopologyId", type = "string", first = 0, last = 1, in_row = true },
     { name = "partitions", type = "int32", first = 0, last = 1, array = true, mark = "partition" },
   } },
   { name = "standbyTasks", type = "struct", first = 0, last = 1, array = true, nullable = 0, fields = {
-    { name = "subtopologyId", type = "string", first = 0, last = 1 },
+    { name = "subtopologyId", type = "string", first = 0, last = 1, in_row = true },
     { name = "partitions", type = "int32", first = 0, last = 1, array = true, mark = "partition" },
   } },
   { name = "warmupTasks", type = "struct", first = 0, last = 1, array = true, nullable = 0, fields = {
@@ -12426,19 +13262,23 @@ schema.apis[88].response = { fields = {
   } },
 } }
 schema.apis[89] = { name = "StreamsGroupDescribe", last = 1, flexible = 0 }
-schema.apis[89].request = { fields = {
+schema.apis[89].request = {
+  info = { { form = "group", paths = "groupIds", before = "group " }, },
+  fields = {
   { name = "groupIds", type = "string", first = 0, last = 1, array = true, mark = "group" },
   { name = "includeAuthorizedOperations", type = "bool", first = 0, last = 1 },
   { name = "includeTopologyDescription", type = "bool", first = 1, last = 1 },
 } }
-schema.apis[89].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
+schema.apis[89].response = {
+  info = { { form = "group", paths = "groups.groupId", before = "group " }, { form = "value", paths = "groups.groupState" }, { form = "count", paths = "groups.members", argument = "member" }, { form = "value", paths = "groups.groupEpoch", before = "epoch " }, { form = "reason", paths = "groups.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle", short_names = { "throttle_time", } },
   { name = "groups", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0, short_names = { "error_message", } },
     { name = "groupId", type = "string", first = 0, last = 1, mark = "group" },
-    { name = "groupState", type = "string", first = 0, last = 1 },
-    { name = "groupEpoch", type = "int32", first = 0, last = 1 },
+    { name = "groupState", type = "string", first = 0, last = 1, in_row = true },
+    { name = "groupEpoch", type = "int32", first = 0, last = 1, in_row = true },
     { name = "assignmentEpoch", type = "int32", first = 0, last = 1 },
     { name = "topology", type = "struct", first = 0, last = 1, nullable = 0, fields = {
       { name = "epoch", type = "int32", first = 0, last = 1 },
@@ -12467,9 +13307,9 @@ schema.apis[89].response = { fields = {
       } },
     } },
     { name = "members", type = "struct", first = 0, last = 1, array = true, fields = {
-      { name = "memberId", type = "string", first = 0, last = 1, mark = "member" },
-      { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation" },
-      { name = "instanceId", type = "string", first = 0, last = 1, nullable = 0 },
+      { name = "memberId", type = "string", first = 0, last = 1, mark = "member", short_names = { "member_id", } },
+      { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation", short_names = { "generation", "member_epoch", } },
+      { name = "instanceId", type = "string", first = 0, last = 1, nullable = 0, short_names = { "group_instance_id", } },
       { name = "rackId", type = "string", first = 0, last = 1, nullable = 0 },
       { name = "clientId", type = "string", first = 0, last = 1 },
       { name = "clientHost", type = "string", first = 0, last = 1 },
@@ -12486,12 +13326,12 @@ schema.apis[89].response = { fields = {
       { name = "taskOffsets", type = "struct", first = 0, last = 1, array = true, fields = {
         { name = "subtopologyId", type = "string", first = 0, last = 1 },
         { name = "partition", type = "int32", first = 0, last = 1, mark = "partition" },
-        { name = "offset", type = "int64", first = 0, last = 1 },
+        { name = "offset", type = "int64", first = 0, last = 1, short_names = { "offset", } },
       } },
       { name = "taskEndOffsets", type = "struct", first = 0, last = 1, array = true, fields = {
         { name = "subtopologyId", type = "string", first = 0, last = 1 },
         { name = "partition", type = "int32", first = 0, last = 1, mark = "partition" },
-        { name = "offset", type = "int64", first = 0, last = 1 },
+        { name = "offset", type = "int64", first = 0, last = 1, short_names = { "offset", } },
       } },
       { name = "assignment", type = "struct", first = 0, last = 1, fields = {
         { name = "activeTasks", type = "struct", first = 0, last = 1, array = true, fields = {
@@ -12560,7 +13400,9 @@ schema.apis[89].response = { fields = {
   } },
 } }
 schema.apis[90] = { name = "DescribeShareGroupOffsets", last = 1, flexible = 0 }
-schema.apis[90].request = { fields = {
+schema.apis[90].request = {
+  info = { { form = "group", paths = "groups.groupId", before = "group " }, { form = "null", paths = "groups.topics", argument = "all topics" }, { form = "topics", paths = "groups.topics", parts = { { form = "topic", paths = "topicName" }, { form = "partitions", paths = "partitions", before = " " }, } }, },
+  fields = {
   { name = "groups", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "groupId", type = "string", first = 0, last = 1, mark = "group" },
     { name = "topics", type = "struct", first = 0, last = 1, array = true, nullable = 0, fields = {
@@ -12569,8 +13411,10 @@ schema.apis[90].request = { fields = {
     } },
   } },
 } }
-schema.apis[90].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
+schema.apis[90].response = {
+  info = { { form = "group", paths = "groups.groupId", before = "group " }, { form = "topics", paths = "groups.topics", parts = { { form = "topic", paths = "topicName,topicId" }, { form = "partitions", paths = "partitions.partitionIndex", before = " ", argument = "startOffset" }, } }, { form = "reason", paths = "groups.topics.partitions.errorMessage,groups.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle", short_names = { "throttle_time", } },
   { name = "groups", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "groupId", type = "string", first = 0, last = 1, mark = "group" },
     { name = "topics", type = "struct", first = 0, last = 1, array = true, fields = {
@@ -12578,65 +13422,75 @@ schema.apis[90].response = { fields = {
       { name = "topicId", type = "uuid", first = 0, last = 1, mark = "topicId" },
       { name = "partitions", type = "struct", first = 0, last = 1, array = true, fields = {
         { name = "partitionIndex", type = "int32", first = 0, last = 1, mark = "partition" },
-        { name = "startOffset", type = "int64", first = 0, last = 1 },
+        { name = "startOffset", type = "int64", first = 0, last = 1, short_names = { "offset", }, in_row = true },
         { name = "leaderEpoch", type = "int32", first = 0, last = 1 },
         { name = "lag", type = "int64", first = 1, last = 1 },
         { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-        { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
+        { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0, short_names = { "error_message", } },
       } },
     } },
     { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0, short_names = { "error_message", } },
   } },
 } }
 schema.apis[91] = { name = "AlterShareGroupOffsets", last = 0, flexible = 0 }
-schema.apis[91].request = { fields = {
+schema.apis[91].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicName" }, { form = "partitions", paths = "partitions.partitionIndex", before = " ", argument = "startOffset" }, } }, },
+  fields = {
   { name = "groupId", type = "string", first = 0, last = 0, mark = "group" },
   { name = "topics", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "topicName", type = "string", first = 0, last = 0, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 0, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 0, mark = "partition" },
-      { name = "startOffset", type = "int64", first = 0, last = 0 },
+      { name = "startOffset", type = "int64", first = 0, last = 0, short_names = { "offset", }, in_row = true },
     } },
   } },
 } }
-schema.apis[91].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+schema.apis[91].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "responses", parts = { { form = "topic", paths = "topicName,topicId" }, { form = "partitions", paths = "partitions.partitionIndex", before = " " }, } }, { form = "reason", paths = "errorMessage,responses.partitions.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0, short_names = { "error_message", } },
   { name = "responses", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "topicName", type = "string", first = 0, last = 0, mark = "topic" },
     { name = "topicId", type = "uuid", first = 0, last = 0, mark = "topicId" },
     { name = "partitions", type = "struct", first = 0, last = 0, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 0, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0, short_names = { "error_message", } },
     } },
   } },
 } }
 schema.apis[92] = { name = "DeleteShareGroupOffsets", last = 0, flexible = 0 }
-schema.apis[92].request = { fields = {
+schema.apis[92].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "topics", paths = "topics", parts = { { form = "topic", paths = "topicName" }, { form = "partitions", paths = "", before = " " }, } }, },
+  fields = {
   { name = "groupId", type = "string", first = 0, last = 0, mark = "group" },
   { name = "topics", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "topicName", type = "string", first = 0, last = 0, mark = "topic" },
   } },
 } }
-schema.apis[92].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+schema.apis[92].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "topics", paths = "responses", parts = { { form = "topic", paths = "topicName,topicId" }, { form = "partitions", paths = "", before = " " }, } }, { form = "reason", paths = "errorMessage,responses.errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0, short_names = { "error_message", } },
   { name = "responses", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "topicName", type = "string", first = 0, last = 0, mark = "topic" },
     { name = "topicId", type = "uuid", first = 0, last = 0, mark = "topicId" },
     { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0, short_names = { "error_message", } },
   } },
 } }
 schema.apis[93] = { name = "StreamsGroupTopologyDescriptionUpdate", last = 0, flexible = 0 }
-schema.apis[93].request = { fields = {
+schema.apis[93].request = {
+  info = { { form = "group", paths = "groupId", before = "group " }, { form = "value", paths = "memberId", before = "member " }, { form = "value", paths = "topologyEpoch", before = "topology epoch " }, },
+  fields = {
   { name = "groupId", type = "string", first = 0, last = 0, mark = "group" },
-  { name = "memberId", type = "string", first = 0, last = 0, mark = "member" },
-  { name = "topologyEpoch", type = "int32", first = 0, last = 0 },
+  { name = "memberId", type = "string", first = 0, last = 0, mark = "member", short_names = { "member_id", }, in_row = true },
+  { name = "topologyEpoch", type = "int32", first = 0, last = 0, in_row = true },
   { name = "topologyDescription", type = "struct", first = 0, last = 0, fields = {
     { name = "subtopologies", type = "struct", first = 0, last = 0, array = true, fields = {
       { name = "subtopologyId", type = "string", first = 0, last = 0 },
@@ -12669,35 +13523,41 @@ schema.apis[93].request = { fields = {
     } },
   } },
 } }
-schema.apis[93].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+schema.apis[93].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "reason", paths = "errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0, short_names = { "error_message", } },
 } }
 schema.apis[94] = { name = "UnregisterController", last = 0, flexible = 0 }
-schema.apis[94].request = { fields = {
-  { name = "controllerId", type = "int32", first = 0, last = 0 },
+schema.apis[94].request = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "value", paths = "controllerId", before = "controller " }, },
+  fields = {
+  { name = "controllerId", type = "int32", first = 0, last = 0, in_row = true },
 } }
-schema.apis[94].response = { fields = {
-  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
+schema.apis[94].response = {
+  info = { { form = "group", paths = "", before = "group " }, { form = "reason", paths = "errorMessage", before = "\"", after = "\"" }, },
+  fields = {
+  { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle", short_names = { "throttle_time", } },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0, short_names = { "error_message", } },
 } }
-schema.consumer.ConsumerProtocolAssignment = { last = 3, fields = {
+schema.consumer.ConsumerProtocolAssignment = { last = 3, info = { { form = "topics", paths = "assignedPartitions", parts = { { form = "topic", paths = "topic" }, { form = "partitions", paths = "partitions", before = " " }, } }, }, fields = {
   { name = "assignedPartitions", type = "struct", first = 0, last = 3, array = true, fields = {
     { name = "topic", type = "string", first = 0, last = 3, mark = "topic" },
     { name = "partitions", type = "int32", first = 0, last = 3, array = true, mark = "partition" },
   } },
   { name = "userData", type = "bytes", first = 0, last = 3, nullable = 0 },
 } }
-schema.consumer.ConsumerProtocolSubscription = { last = 3, fields = {
+schema.consumer.ConsumerProtocolSubscription = { last = 3, info = { { form = "value", paths = "topics" }, }, fields = {
   { name = "topics", type = "string", first = 0, last = 3, array = true, mark = "topic" },
   { name = "userData", type = "bytes", first = 0, last = 3, nullable = 0 },
   { name = "ownedPartitions", type = "struct", first = 1, last = 3, array = true, fields = {
     { name = "topic", type = "string", first = 1, last = 3, mark = "topic" },
     { name = "partitions", type = "int32", first = 1, last = 3, array = true, mark = "partition" },
   } },
-  { name = "generationId", type = "int32", first = 2, last = 3, mark = "generation" },
+  { name = "generationId", type = "int32", first = 2, last = 3, mark = "generation", short_names = { "generation", } },
   { name = "rackId", type = "string", first = 3, last = 3, nullable = 3 },
 } }
 schema.secret_records[4] = "config"
@@ -12876,6 +13736,38 @@ schema.errors[133] = "SHARE_SESSION_LIMIT_REACHED"
 schema.errors[134] = "GROUP_DELETION_FAILED"
 schema.errors[135] = "STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED"
 schema.errors[136] = "CONTROLLER_ID_NOT_REGISTERED"
+schema.retriable[2] = true
+schema.retriable[3] = true
+schema.retriable[5] = true
+schema.retriable[6] = true
+schema.retriable[7] = true
+schema.retriable[9] = true
+schema.retriable[13] = true
+schema.retriable[14] = true
+schema.retriable[15] = true
+schema.retriable[16] = true
+schema.retriable[19] = true
+schema.retriable[20] = true
+schema.retriable[41] = true
+schema.retriable[51] = true
+schema.retriable[56] = true
+schema.retriable[70] = true
+schema.retriable[71] = true
+schema.retriable[72] = true
+schema.retriable[74] = true
+schema.retriable[75] = true
+schema.retriable[78] = true
+schema.retriable[80] = true
+schema.retriable[83] = true
+schema.retriable[84] = true
+schema.retriable[88] = true
+schema.retriable[89] = true
+schema.retriable[100] = true
+schema.retriable[103] = true
+schema.retriable[106] = true
+schema.retriable[122] = true
+schema.retriable[123] = true
+schema.retriable[133] = true
 schema.secret_config_words = { "password", "passwd", "passphrase", "secret", "jaas", "credential", "token", "private", "keystore.key", "truststore.certificates", "user.info", "account.key", "api.key", "connection.string", }
 schema.harmless_configs = { "delegation.token.expiry.check.interval.ms", "delegation.token.expiry.time.ms", "delegation.token.max.lifetime.ms", "password.encoder.cipher.algorithm", "password.encoder.iterations", "password.encoder.key.length", "password.encoder.keyfactory.algorithm", "sasl.oauthbearer.assertion.private.key.file", "sasl.oauthbearer.client.credentials.client.id", "sasl.oauthbearer.token.endpoint.url", }
 schema.http_endings = { "authorization", "cookie", "api.key", "auth.token", }

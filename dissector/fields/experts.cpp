@@ -282,6 +282,7 @@ void register_experts(int proto) {
       {&e.error_code, {"kparse.errorCode", PI_RESPONSE_CODE, PI_WARN, "The response has an error code", EXPFILL}},
       {&e.error_serious, {"kparse.errorCode.serious", PI_RESPONSE_CODE, PI_ERROR, "Error code that a retry does not fix", EXPFILL}},
       {&e.error_transient, {"kparse.errorCode.transient", PI_RESPONSE_CODE, PI_NOTE, "Error code that clients retry", EXPFILL}},
+      {&e.error_notice, {"kparse.errorCode.notice", PI_RESPONSE_CODE, PI_NOTE, "Error code that is often harmless, but not retriable", EXPFILL}},
       {&e.error_normal, {"kparse.errorCode.normal", PI_RESPONSE_CODE, PI_CHAT, "Error code that is a normal step of the protocol", EXPFILL}},
       {&e.draft, {"kparse.batch.draftHint", PI_UNDECODED, PI_WARN, "A message of a KIP-82 draft: set kparse.draft_headers", EXPFILL}},
       {&e.builtin,

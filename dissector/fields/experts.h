@@ -21,6 +21,7 @@ struct Experts {
   expert_field error_code = EI_INIT;       ///< kparse.errorCode: also hidden beside the next three   warning
   expert_field error_serious = EI_INIT;    ///< kparse.errorCode.serious                              error
   expert_field error_transient = EI_INIT;  ///< kparse.errorCode.transient                            note
+  expert_field error_notice = EI_INIT;     ///< kparse.errorCode.notice                               note
   expert_field error_normal = EI_INIT;     ///< kparse.errorCode.normal: part of the protocol         chat
   expert_field draft = EI_INIT;            ///< kparse.batch.draftHint: a KIP-82 draft, not read      warning
   expert_field builtin = EI_INIT;          ///< kparse.builtin: the built-in dissector has the port   warning

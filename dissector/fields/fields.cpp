@@ -2,6 +2,7 @@
 #include "fields.h"
 
 #include "compat.h"
+#include "short_names.h"
 #include "value_strings.h"
 
 namespace kparse::dissector {
@@ -233,6 +234,7 @@ void register_record_fields(int proto) {
 
 void register_fields(int proto) {
   register_frame_fields(proto);
+  register_short_names(proto);
   register_batch_fields(proto);
   register_record_fields(proto);
   Subtrees& s = subtrees;

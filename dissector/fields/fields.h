@@ -42,6 +42,7 @@ struct Fields {
   int topic = -1;           // kparse.topic           STRING, name, also where the wire has only the id
   int topic_id = -1;        // kparse.topic_id        STRING
   int partition = -1;       // kparse.partition       INT32
+  int any_offset = -1, any_transactional_id = -1, any_producer_id = -1, any_producer_epoch = -1;  // see short_names.h
   int tag = -1;             // kparse.tag             UINT32, number of a tagged field that the schema doesn't have
   int tag_data = -1;        // kparse.tag_data        BYTES
   int undecoded = -1;       // kparse.undecoded       BYTES that were not read

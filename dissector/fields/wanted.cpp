@@ -18,6 +18,7 @@
 #include "listed_header_fields.h"
 #include "record_tree.h"
 #include "schema_fields.h"
+#include "short_names.h"
 #include "subdissectors.h"
 
 namespace kparse::dissector {
@@ -25,7 +26,8 @@ namespace {
 
 /// What is asked for besides the fields of the schema.
 struct Asked {
-  bool old_names, topic, topic_id, partition, group, error, time, payload, records, any_row, tagged;
+  bool old_names, topic, topic_id, partition, group, error, time, payload, records, any_row, tagged, transaction;
+  std::uint32_t short_names;
 
   static Asked now() {
     static const int tag = legacy_field("kafka.tagged_field_tag"), data = legacy_field("kafka.tagged_field_data");
@@ -37,6 +39,8 @@ struct Asked {
     a.group = asked_for(fields.group);
     a.partition = asked_for(fields.partition);
     a.error = experts || asked_for(fields.error_code) || asked_for(fields.error_name) || asked_for(fields.partition_error);
+    a.short_names = short_names_asked_for();
+    a.transaction = asked_for(fields.any_transactional_id);
     a.time = asked_for(fields.time);
     a.payload = asked_for(fields.field_length) || asked_for(fields.payload) || asked_for(fields.payload_value);
     a.records = experts || asked_for(fields.field_length) || records_asked_for();
@@ -98,6 +102,8 @@ std::uint8_t want(NodeId n, const Field& f, const Asked& asked) {
       break;
   }
   if (asked.group && n == node::find_coordinator_request::coordinator_keys) w |= Want::meaning;
+  const bool is_key = n == node::find_coordinator_request::key || n == node::find_coordinator_request::coordinator_keys;
+  if ((asked.transaction && is_key) || (asked.short_names & short_names_of(n)) != 0) w |= Want::meaning;
   if (asked.time && is_time(f)) w |= Want::meaning;
   if (f.type == Type::records && asked.records) w |= Want::content;
   if (f.type == Type::bytes &&

@@ -11,7 +11,8 @@ local batch_items = {}
 
 local FIELDS = fields.starting_with(
   { "kparse.batch", "kparse.xerial", "kparse.snappy", "kafka.batch_", "kafka.message_" },
-  legacy.offset, legacy.leader_epoch, legacy.producer_id, legacy.producer_epoch)
+  legacy.offset, legacy.leader_epoch, legacy.producer_id, legacy.producer_epoch, fields.producer_id,
+  fields.producer_epoch)
 local ATTRIBUTE_ALIASES = { legacy.batch_codec, legacy.batch_timestamp_type, legacy.batch_transactional,
   legacy.batch_control_batch }
 
@@ -43,6 +44,8 @@ local function add_batch_header(batch, tree, tvb, at)
   add_time(tree, fields.batch_maxTimestamp, legacy.batch_last_timestamp, tvb, at + 35)
   with_alias(tree, fields.batch_producerId, legacy.producer_id, tvb, at + 43, 8)
   with_alias(tree, fields.batch_producerEpoch, legacy.producer_epoch, tvb, at + 51, 2)
+  hidden(tree, fields.producer_id, tvb, at + 43, 8)
+  hidden(tree, fields.producer_epoch, tvb, at + 51, 2)
   with_alias(tree, fields.batch_baseSequence, legacy.batch_base_sequence, tvb, at + 53, 4)
   return with_alias(tree, fields.batch_count, legacy.batch_size, tvb, at + 57, 4)
 end

@@ -2,10 +2,12 @@
 -- Reads the body of a request or response by the schema.
 --
 -- A `message` has its bytes in `data` and `tvb`, the position `at`, and the declared end `stop`, which is past the end
--- of `data` if it is `cut`. It collects `topics`, `errors`, `group`, `acks` and the number of `records`.
+-- of `data` if it is `cut`. It collects `errors`, `group`, `acks` and the number of `records`. If it has the list
+-- `collected`, that gets the body's scope; see collected.lua.
 -- A request that may hold secrets gets its `secret_words` if it is sound. Free text is shown without the
 -- `request_words`; see message_secrets.lua. On the first pass it has its `connection`, and may be `is_late`.
 local bytes = require("bytes")
+local collected = require("collected")
 local cursor = require("cursor")
 local errors = require("errors")
 local fields = require("fields")
@@ -25,11 +27,12 @@ local function close(message, item, start)
   if item and not (message.hides or message.covers_secret) then item:set_len(message.at - start) end
 end
 
-local function read_element(message, tree, row, scope, index)
+local function read_element(message, tree, row, scope, index, list)
   local start = message.at
   local item = set_text(add(tree, fields.element, message.tvb, start, 0), "[", index, "]")
-  local label = read_struct(message, item or tree, row.steps, scope.sensitive)
-  if item and label then item:append_text(" " .. bytes.shown(label, 80)) end
+  local element = read_struct(message, item or tree, row.steps, scope.sensitive, list or items.visible and {})
+  local label = item and items.visible and collected.label(message, element)
+  if label then item:append_text(" " .. label) end
   close(message, item, start)
 end
 
@@ -43,13 +46,17 @@ local function read_array(message, tree, row, scope)
   local item = items.any and add(tree, steps and row.field or fields.array, message.tvb, start, 0, steps and count)
   if item then tree = set_text(item, row.label, ": ", count < 0 and "null" or count) end
   if count < 0 and not row.is_nullable then values.remark_on_null(message, tree, row) end
+  local list = scope.steps and { count = count }
+  if list then scope[row] = list end
   for index = 0, count - 1 do
     if not steps then
+      local at = message.at
       values[row.type](message, tree, row, scope)
+      if list then list[index + 1] = at end
     elseif tree and items.wanted[fields.element] then
-      read_element(message, tree, row, scope, index)
+      read_element(message, tree, row, scope, index, list)
     else
-      read_struct(message, tree, steps, scope.sensitive)
+      read_struct(message, tree, steps, scope.sensitive, list)
     end
   end
   if item then close(message, item, start) end
@@ -57,12 +64,17 @@ end
 
 local function read_field(message, tree, row, scope, tagged)
   if row.array then return read_array(message, tree, row, scope) end
-  if not row.steps then return values[row.type](message, tree, row, scope) end
   local start = message.at
+  if not row.steps then
+    values[row.type](message, tree, row, scope)
+    if scope.steps then scope[row] = start end
+    return
+  end
   local item = add(tree, row.field, message.tvb, start, 0)
   local flag = row.is_nullable and message.data:byte(take(message, 1, row.label) + 1)
   if flag and (flag >= 128 or (tagged and flag == 0)) then return set_text(item, row.label, ": null") end
-  read_struct(message, item or tree, row.steps, scope.sensitive)
+  if scope.steps then scope[row] = { count = 1 } end
+  read_struct(message, item or tree, row.steps, scope.sensitive, scope[row])
   close(message, item, start)
 end
 
@@ -94,10 +106,11 @@ local function read_tags(message, tree, known, scope)
   end
 end
 
--- Returns a label for it, or nil.
-function read_struct(message, tree, steps, sensitive)
+-- Returns its scope. With a `list`, that is collected and added to it.
+function read_struct(message, tree, steps, sensitive, list)
   local scope = { at = message.at, sensitive = message.redacts and (sensitive or message.sensitive[message.at]) }
   local stop = message.stop < #message.data and message.stop or #message.data
+  if list then list[#list + 1], scope.steps = scope, steps end
   for i = 1, #steps do
     local step = steps[i]
     if not step.run then
@@ -108,22 +121,23 @@ function read_struct(message, tree, steps, sensitive)
     else
       for _, row in ipairs(step.run) do values[row.type](message, tree, row, scope) end
     end
+    if list and step.run then scope[step] = message.at - step.size end
   end
   if message.flexible then read_tags(message, tree, steps.tags, scope) end
   if scope.topic_id then topics.finish(message, tree, scope) end
-  return scope.label
+  return scope
 end
 
 -- Reads a struct in the version of its layout. Calls bytes.fail().
-function body.read_layout(message, tree, layout)
+function body.read_layout(message, tree, layout, list)
   message.version, message.flexible = layout.version, layout.flexible
-  read_struct(message, tree, layout.steps)
+  read_struct(message, tree, layout.steps, nil, list)
 end
 
 -- Whether the body decodes to its last byte, the failure if any, and the bytes left. It adds nothing to the tree.
-local function fits(message, layout)
+local function fits(message, layout, list)
   local at, stop = message.at, message.stop
-  local failure = bytes.try(body.read_layout, message, nil, layout)
+  local failure = bytes.try(body.read_layout, message, nil, layout, list)
   local surplus = stop - message.at
   message.at, message.stop = at, stop
   return not failure and surplus == 0, failure, surplus
@@ -192,7 +206,7 @@ function body.read(message, tree, version)
   end
   if layout.remark then items.expert(tree, "remark", layout.remark) end
   local item = add(tree, kind.field, message.tvb, start, 0)
-  body.read_layout(message, item or tree, layout)
+  body.read_layout(message, item or tree, layout, message.collected)
   close(message, item, start)
   if message.at < message.stop then
     local surplus = surplus_of(message.stop - message.at)

@@ -8,34 +8,49 @@ local items = require("items")
 local layouts = require("layouts")
 local schema = require("schema")
 local values = require("values")
+local consumer_protocol = {}
 
 local NAMES_BY_MARK = { metadata = "ConsumerProtocolSubscription", assignment = "ConsumerProtocolAssignment" }
 local FIELDS = fields.starting_with({ "kparse.ConsumerProtocol" }, fields.topic, fields.partition, fields.element,
-  fields.array)
+  fields.array, fields.generation)
 
--- Its topics are not those of the Info column. It `is_opaque` to the broker, so its mistakes leave the message valid.
-local function inner_message(message, at)
-  return setmetatable({ at = at, stop = message.at, topics = {}, is_opaque = true }, { __index = message })
+-- It `is_opaque` to the broker, so its mistakes leave the message valid.
+local function inner_message(message, at, size)
+  return setmetatable({ at = at + 2, stop = at + size, is_opaque = true }, { __index = message })
 end
 
-local function add_data(message, tree, name, at)
-  local kind, version = schema.consumer[name], bytes.int16(message.data, at)
-  if version < 0 then return end
+-- Returns the structure of the schema, its layout and the failure to read it if any, or nil if the bytes are no such
+-- thing. If the capture does not show the group's protocol type, only what fits to the last byte counts.
+local function identify(inner, row, list)
+  local protocol_type, name = inner.protocol_type or "", NAMES_BY_MARK[row.mark]
+  if inner.at > inner.stop or not (protocol_type == "consumer" or protocol_type == "") then return nil end
+  local kind, version = schema.consumer[name], bytes.int16(inner.data, inner.at - 2)
+  if version < 0 then return nil end
   -- Later versions only add fields at the end, so Kafka reads them as the last one that it knows.
   local layout = layouts.of_data(kind, name, math.min(version, kind.last))
-  local is_exact, failure = body.fits_layout(inner_message(message, at + 2), layout)
-  local is_guess = (message.protocol_type or "") == ""
-  if is_guess and not is_exact and (failure or version <= kind.last) then return end
-  local item = items.add(tree, kind.field, message.tvb, at, message.at - at)
-  items.set_text(item, name, ", version ", version, failure and " [Malformed: " .. failure.text .. "]" or "")
-  bytes.try(body.read_layout, inner_message(message, at + 2), item or tree, layout)
+  local is_exact, failure = body.fits_layout(inner, layout, list)
+  if protocol_type == "" and not is_exact and (failure or version <= kind.last) then return nil end
+  return kind, layout, failure
 end
 
--- If the capture does not show the group's protocol type, only what fits to the last byte is decoded.
 function values.consumer_data(message, tree, row)
   local item, size = values.bytes(message, tree, row)
-  local protocol_type = message.protocol_type or ""
-  if tree and (size or 0) >= 2 and (protocol_type == "consumer" or protocol_type == "") and items.wanted[FIELDS] then
-    add_data(message, item or tree, NAMES_BY_MARK[row.mark], message.at - size)
-  end
+  if not (tree and size and items.wanted[FIELDS]) then return end
+  local at = message.at - size
+  local kind, layout, failure = identify(inner_message(message, at, size), row)
+  if not kind then return end
+  tree = item or tree
+  item = items.add(tree, kind.field, message.tvb, at, size)
+  items.set_text(item, NAMES_BY_MARK[row.mark], ", version ", bytes.int16(message.data, at),
+    failure and " [Malformed: " .. failure.text .. "]" or "")
+  bytes.try(body.read_layout, inner_message(message, at, size), item or tree, layout)
 end
+
+-- Returns the structure of the schema, a message for these bytes and its collected scope, or nil.
+function consumer_protocol.collect(message, row, at, size)
+  local inner, list = inner_message(message, at, size), {}
+  local kind, _, failure = identify(inner, row, list)
+  return not failure and kind, inner, list[1]
+end
+
+return consumer_protocol

@@ -1,6 +1,7 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
 -- The error codes of a message, each with its `place`: the topic or partition that it lies in, if any.
 local bytes = require("bytes")
+local collected = require("collected")
 local fields = require("fields")
 local items = require("items")
 local schema = require("schema")
@@ -10,6 +11,8 @@ local errors = {}
 
 local SEVERITIES = { error = "errorCode.serious", notice = "errorCode.transient", info = "errorCode.normal" }
 local ERRORS_IN_INFO, PLACES_IN_INFO = 2, 2
+-- The longest name of a topic has 249 bytes, and the partition must not be cut off.
+local LONGEST_PLACE = 260
 
 -- `item` and `alias` are the items of the code at `at`, if it has any. `scope` is the enclosing struct.
 function errors.add(message, tree, row, scope, at, item, alias)
@@ -17,7 +20,7 @@ function errors.add(message, tree, row, scope, at, item, alias)
   if item then items.show_instead(item, alias) end
   if code == 0 then return end
   local name, rule = schema.errors[code] or "Error " .. code, schema.severities[code] or {}
-  local found = { name = schema.errors[code] or "error " .. code, at = at }
+  local found = { name = schema.errors[code] or "error " .. code, at = at, struct = scope }
   scope.error_code, scope.errors = code, scope.errors or {}
   table.insert(scope.errors, found)
   table.insert(message.errors, found)
@@ -26,6 +29,7 @@ function errors.add(message, tree, row, scope, at, item, alias)
   if general and not alias then general:set_hidden(false) end
   hidden(tree, fields.error, message.tvb, at, 2, name)
   local kind = SEVERITIES[rule[message.api.name] or rule[1]]
+  if kind == SEVERITIES.notice and not schema.retriable[code] then kind = "errorCode.notice" end
   items.expert(tree, kind or "errorCode", name)
   if kind then hidden(tree, fields.errorCode, message.tvb, at, 2) end
   if alias then items.show_as_details(item, row.label) end
@@ -44,35 +48,32 @@ function errors.place(message, tree, scope, kind)
   scope.errors = nil
 end
 
--- "a, b and 3 more"
-local function first_of(list, most, describe)
-  local texts = {}
-  for i = 1, math.min(#list, most) do texts[i] = describe(list[i]) end
-  return table.concat(texts, ", ") .. (#list > most and " and " .. #list - most .. " more" or "")
-end
-
--- The longest name of a topic has 249 bytes, and the partition must not be cut off.
-local function describe_place(place)
-  return bytes.shown(place, 260)
-end
-
 local function describe_error(group)
-  if #group.places == 0 then return group.name end
-  return group.name .. " (" .. first_of(group.places, PLACES_IN_INFO, describe_place) .. ")"
+  local count, places = #group.places, {}
+  if count == 0 then return group.name .. (group.count > 1 and " (" .. group.count .. " times)" or "") end
+  for i = 1, math.min(count, PLACES_IN_INFO) do places[i] = collected.shown(group.places[i], LONGEST_PLACE) end
+  local more = count > #places and " and " .. count - #places .. " more" or ""
+  return group.name .. " (" .. table.concat(places, ", ") .. more .. ")"
 end
 
 -- For the Info column.
 function errors.summary(message)
   if #message.errors == 0 then return "" end
-  local groups, by_name = {}, {}
+  local groups, by_name, others = {}, {}, 0
   for _, found in ipairs(message.errors) do
-    local group = by_name[found.name] or { name = found.name, places = {}, has_place = {} }
-    if not by_name[found.name] then by_name[found.name], groups[#groups + 1] = group, group end
-    if found.place and not group.has_place[found.place] then
-      group.has_place[found.place], group.places[#group.places + 1] = true, found.place
+    if not by_name[found.name] and #groups < ERRORS_IN_INFO then
+      groups[#groups + 1] = { name = found.name, places = {}, count = 0 }
+      by_name[found.name] = groups[#groups]
+    end
+    local group = by_name[found.name]
+    if group then group.count = group.count + 1 else others = others + 1 end
+    -- A partition of ShareFetch has two error codes, which may be equal.
+    if group and found.place and found.struct ~= group.struct then
+      group.struct, group.places[#group.places + 1] = found.struct, found.place
     end
   end
-  return " · " .. first_of(groups, ERRORS_IN_INFO, describe_error)
+  for i, group in ipairs(groups) do groups[i] = describe_error(group) end
+  return " · " .. table.concat(groups, ", ") .. (others > 0 and " and " .. bytes.plural(others, "other error") or "")
 end
 
 return errors

@@ -94,6 +94,11 @@ for _, row in ipairs({
   fields[row[1]:gsub("%.", "_")] = field(row[1], row[2], row[3], row[4], row[5], nil, row.description)
 end
 
+for _, short in ipairs(schema.short_names) do
+  local kind = short.type == "bool" and "BOOLEAN" or short.type:upper()
+  fields[short.name] = field(short.name, short.label, kind, nil, nil, nil, short.help)
+end
+
 fields.of_listed_headers = {}
 
 -- So that the filter "kafka" keeps working.
@@ -110,6 +115,7 @@ for name, row in pairs({
   errorCode = { "RESPONSE_CODE", "WARN", "The response has an error code" },
   ["errorCode.serious"] = { "RESPONSE_CODE", "ERROR", "Error code that a retry does not fix" },
   ["errorCode.transient"] = { "RESPONSE_CODE", "NOTE", "Error code that clients retry" },
+  ["errorCode.notice"] = { "RESPONSE_CODE", "NOTE", "Error code that is often harmless, but not retriable" },
   ["errorCode.normal"] = { "RESPONSE_CODE", "CHAT", "Error code that is a normal step of the protocol" },
   ["batch.crcBad"] = { "CHECKSUM", "ERROR", "The batch's CRC is wrong" },
   ["batch.unreadable"] = { "MALFORMED", "ERROR", "The batch can't be read" },

@@ -4,6 +4,7 @@
 -- A layout has a `version`, whether it is `flexible`, whether it `has_records`, and its `steps`. A step is a row of the
 -- schema, or a `run` of adjacent rows of fixed size that matter only to the tree. Rows and runs have the list of all
 -- fields that they `fill`. A struct's row has its own `steps`, and `steps.tags` has the tagged rows by their tags.
+-- `steps.by_name` has all rows, and `steps.in_row` those for a collapsed row. A row in a run has its `run_step`.
 -- In a struct with an error code, the row after which both that and its topic or partition are known `ends_place`.
 local fields = require("fields")
 local layouts = {}
@@ -12,7 +13,8 @@ local SIZES = { bool = 1, int8 = 1, int16 = 2, uint16 = 2, int32 = 4, uint32 = 4
 
 -- The `role` of a row says what the dissector itself needs it for. Most roles are marks of the schema.
 local ROLES_BY_MARK = { error = true, topicId = true, acks = true, maxWait = true, configSensitive = true,
-  topic = true, group = true, configName = true, configValue = true, protocolType = true, transactionalId = true }
+  topic = true, group = true, configName = true, configValue = true, protocolType = true, transactionalId = true,
+  mechanism = true }
 local ROLES_BY_PATH = {
   ["ProduceResponse.responses.partitionResponses.baseOffset"] = "baseOffset",
   ["ProduceResponse.responses.partitionResponses.logAppendTimeMs"] = "appendTime",
@@ -40,6 +42,10 @@ local function row_in(version, source, path)
   if row.mark == "metadata" or row.mark == "assignment" then row.type = "consumer_data" end
   row.is_nullable = row.nullable and version >= row.nullable and version <= (row.last_nullable or version)
   row.aliases, row.fill = {}, { row.field, table.unpack(GENERAL_FIELDS[row.mark] or {}) }
+  row.short_fields = {}
+  for i, name in ipairs(source.short_names or {}) do
+    row.short_fields[i], row.fill[#row.fill + 1] = fields[name], fields[name]
+  end
   for _, alias in ipairs(source.aliases or {}) do
     if version >= alias.first and version <= alias.last then
       table.insert(row.aliases, alias)
@@ -52,6 +58,7 @@ end
 local function append_to_run(steps, row)
   if #steps == 0 or not steps[#steps].run then steps[#steps + 1] = { run = {}, size = 0, fill = {} } end
   local step = steps[#steps]
+  row.run_step, row.run_offset = step, step.size
   step.run[#step.run + 1], step.size = row, step.size + row.size
   for _, field in ipairs(row.fill) do table.insert(step.fill, field) end
 end
@@ -72,7 +79,7 @@ local function mark_place(rows, outer)
 end
 
 local function steps_of(layout, sources, prefix, outer_place)
-  local steps, rows, version = { tags = {} }, {}, layout.version
+  local steps, rows, version = { tags = {}, by_name = {}, in_row = {} }, {}, layout.version
   for _, source in ipairs(sources) do
     if version >= source.first and version <= source.last then
       rows[#rows + 1] = row_in(version, source, prefix .. "." .. source.name)
@@ -81,6 +88,7 @@ local function steps_of(layout, sources, prefix, outer_place)
   local place = mark_place(rows, outer_place)
   for _, row in ipairs(rows) do
     row.steps = row.fields and steps_of(layout, row.fields, prefix .. "." .. row.name, place)
+    steps.by_name[row.name], steps.in_row[#steps.in_row + 1] = row, row.in_row and row or nil
     layout.has_records = layout.has_records or row.type == "records"
     if row.tagged and version >= row.tagged then
       steps.tags[row.tag] = row

@@ -6,18 +6,20 @@ local bytes = require("bytes")
 local errors = require("errors")
 local fate_evidence = require("fate_evidence")
 local fields = require("fields")
+local info = require("info")
 local items = require("items")
 local legacy = require("legacy")
 local linked_batches = require("linked_batches")
 local links = require("links")
+local login = require("login")
 local notices = require("notices")
 local record_list = require("record_list")
 local record_set = require("record_set")
 local response_times = require("response_times")
 local secrets = require("secrets")
 local selection = require("selection")
+local transcript = require("transcript")
 local unmatched = require("unmatched")
-require("consumer_protocol")
 local add, generated, hidden, with_alias = items.add, items.generated, items.hidden, items.with_alias
 local messages = {}
 
@@ -25,6 +27,7 @@ local NO_REQUEST = "Records may be missing. A response has no request in the cap
   .. "Only its whole batches can be shown, without topic and partition"
 local UNDECODABLE = "Records may be missing. A Kafka message cannot be decoded"
 local WITH_RECORDS = { ProduceRequest = true, FetchResponse = true, ShareFetchResponse = true }
+local NOT_DECODED = " [Not fully decoded]"
 local NO_WORDS = {}
 local packets_with_records
 
@@ -35,22 +38,13 @@ function messages.reset()
   fate_evidence.reset()
 end
 
-local shown = bytes.cached(function(text) return bytes.shown(text, 60) end)
-
--- Returns the first `most` distinct texts, for the Info column.
-local function listed(list, most)
-  if #list <= 1 then return list[1] and " · " .. shown(list[1]) or "" end
-  local distinct, seen = {}, {}
-  for i = 1, #list do
-    local text = list[i]
-    if not seen[text] then seen[text], distinct[#distinct + 1] = true, #distinct < most and shown(text) or "…" end
-    if #distinct > most then break end
-  end
-  return " · " .. table.concat(distinct, ", ")
+-- Without columns, Wireshark gives their names in parentheses in place of their text.
+local function wants_info(message)
+  return transcript.is_open or tostring(message.pinfo.cols.info) ~= "(info)"
 end
 
-local function counted(message)
-  if message.records == 0 then return "" end
+local function counted(message, even_none)
+  if message.records == 0 and not even_none then return "" end
   local left_out = message.hidden - (message.hidden_markers or 0)
   return " · " .. bytes.plural(message.records, "record")
     .. (message.aborted > 0 and " (" .. message.aborted .. " aborted)" or "")
@@ -74,9 +68,14 @@ local function append_title(message, tree, title)
   tree:append_text(", " .. title .. (gui_enabled() and (", %.0f bytes"):format(message.stop - message.start - 4) or ""))
 end
 
+local function message_name(message)
+  return message.api and message.api.name .. (message.is_request and "Request" or "Response")
+end
+
 -- Returns the rest of the text for the Info column.
 local function read_body(message, tree, exchange)
   if exchange.protocol_type then message.protocol_type = exchange.protocol_type end
+  message.collected = wants_info(message) and {} or nil
   local may_repeat_secrets = not message.is_request and message.api and message.api.request.secrets
   message.request_words = not may_repeat_secrets and NO_WORDS or exchange.secret_words
   local failure = not message.api
@@ -85,8 +84,7 @@ local function read_body(message, tree, exchange)
       and { text = "The client id is longer than the request", alias = "pdu_length_mismatch" }
     or bytes.try(body.read, message, tree, exchange.version)
   if failure then items.expert(tree, failure.kind or "malformed", failure.text, failure.alias) end
-  local name = failure and not message.cut and message.api and message.api.name
-  if name and WITH_RECORDS[name .. (message.is_request and "Request" or "Response")] then
+  if failure and not message.cut and WITH_RECORDS[message_name(message)] then
     notices.print(UNDECODABLE, message.packet)
   end
   if message.results and exchange.produced then linked_batches.assign(message) end
@@ -99,16 +97,19 @@ local function read_body(message, tree, exchange)
   if message.is_request then
     exchange.group = not message.has_several_groups and message.group or nil
     exchange.protocol_type, exchange.secret_words = message.protocol_type, message.secret_words
+    exchange.mechanism = message.mechanism or exchange.mechanism
     exchange.inner, exchange.no_acks, exchange.max_wait_ms = message.inner, message.acks == 0, message.max_wait_ms
   elseif exchange.group and not message.group then
     generated(tree, fields.group, message.tvb, message.start, 0, exchange.group)
   end
-  local group, malformed = message.group or exchange.group, message.malformed or (failure and not failure.kind)
-  -- A healthy topic beside an error would seem to have it.
-  return errors.summary(message) .. (group and " · group " .. shown(group) or "")
-    .. (message.has_placed_error and "" or listed(message.topics, 3))
-    .. counted(message) .. (message.has_draft and " · KIP-82 draft" or "")
-    .. (malformed and " [Malformed]" or (failure or message.undecoded) and " [Not fully decoded]" or "")
+  if not message.collected then return "" end
+  local malformed = message.malformed or (failure and not failure.kind)
+  local has_records = message.has_record_field and WITH_RECORDS[message_name(message)]
+  return (message.cut and " [incomplete]" or "")
+    .. (malformed and " [Malformed]" or not message.cut and (failure or message.undecoded) and NOT_DECODED or "")
+    .. errors.summary(message) .. (message.api and info.of(message, message.collected[1]) or "")
+    .. counted(message, has_records and not (malformed or message.undecoded))
+    .. (message.has_draft and " · KIP-82 draft" or "")
 end
 
 local function title_of(exchange, side)
@@ -233,13 +234,14 @@ function messages.response(message, tree, exchange, step)
   end
   local title = title_of(exchange, "Response")
   append_title(message, tree, title)
-  local info = (ns and "%s (id %d, %.2f ms)" or "%s (id %d)"):format(title, exchange.id, ns and ns / 1e6)
+  local ms = ns and ns >= 0 and math.floor((ns + 5000) / 10000) / 100
+  local text = (ms and "%s (id %d, %.2f ms)" or "%s (id %d)"):format(title, exchange.id, ms)
     .. read_body(message, tree, exchange)
   if ns and message.tally then response_times.count(message, exchange, ns) end
-  return info
+  return text
 end
 
-function messages.token(message, tree)
+function messages.token(message, tree, exchange)
   local at = message.start + 4
   begin(message, tree)
   if message.redacts then
@@ -247,7 +249,8 @@ function messages.token(message, tree)
   else
     add(tree, fields.sasl_token, message.tvb, at, math.min(message.stop, #message.data) - at)
   end
-  return "SASL token"
+  local who = login.describe(exchange.mechanism, message.cut and "" or message.data:sub(at + 1, message.stop))
+  return "SASL token" .. (who ~= "" and " · " .. who or "")
 end
 
 return messages

@@ -72,7 +72,7 @@ end
 local function new_message(packet, step, tvb, data, at, stop, budget)
   -- Naming the later members spares the table from growing.
   return { tvb = tvb, data = data, start = at, at = at, stop = stop, cut = stop > #data, packet = packet.number,
-    redacts = not settings.show_secrets, learns = not packet.visited, budget = budget, topics = {}, errors = {},
+    redacts = not settings.show_secrets, learns = not packet.visited, budget = budget, errors = {},
     sensitive = {}, records = 0, aborted = 0, hidden = 0, tally = step and statistics.new_tally(packet.number, step),
     pinfo = packet.pinfo, api = false, version = 0, flexible = false, connection = false }
 end
@@ -93,7 +93,7 @@ local function show_message(reading, step, message, tree)
     step.precedes_fetch = not step.exchange.key and (message.stop < #message.data or message.tvb:offset() == 0)
       and boundaries.awaits_records(connection) or nil
   elseif connection then
-    step.exchange = { protocol_type = connection.protocol_type }
+    step.exchange = { protocol_type = connection.protocol_type, mechanism = connection.mechanism }
   end
   message.connection, message.is_late = connection, reading.is_late
   local exchange = step.exchange
@@ -109,7 +109,7 @@ local function show_message(reading, step, message, tree)
   reading.has_records, reading.is_sound = message.records > 0, message.is_sound
   if step.kind == "request" then
     connection.client_id, connection.first_request = exchange.client_id or "", connection.first_request or packet.number
-    connection.protocol_type = exchange.protocol_type
+    connection.protocol_type, connection.mechanism = exchange.protocol_type, exchange.mechanism
     connection.sasl = exchange.api and exchange.api.name == "SaslHandshake" and exchange.version == 0
     pairing.add_request(connection, step, packet, reading.is_late)
     if reading.is_late then stream.note_late(connection, step, packet) end

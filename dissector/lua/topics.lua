@@ -24,7 +24,11 @@ local function learn(id, name)
 end
 
 function topics.set_name(message, scope, name)
-  message.topic, message.topics[#message.topics + 1], scope.label = name, name, name
+  message.topic, scope.label = name, name
+end
+
+function topics.name_of(id)
+  return names[id]
 end
 
 -- Call this at the end of a struct that has a `topic_id`, because the name may follow the id.
@@ -32,11 +36,10 @@ function topics.finish(message, tree, scope)
   local id = scope.topic_id
   if (scope.topic or "") ~= "" then
     if message.learns and id ~= METADATA_ID then learn(id, scope.topic) end
-    if scope.unnamed then message.topics[scope.unnamed] = scope.topic end
   elseif names[id] then
     items.hidden(tree, legacy.topic_name, message.tvb, scope.id_at, 16, names[id])
   end
-  scope.topic_id, scope.unnamed = nil, nil
+  scope.topic_id = nil
 end
 
 function topics.read_id(message, tree, scope, at)
@@ -48,8 +51,7 @@ function topics.read_id(message, tree, scope, at)
     topics.set_name(message, scope, names[id])
     items.generated(tree, fields.topic, message.tvb, at, 16, names[id])
   else
-    scope.unnamed, scope.label = #message.topics + 1, scope.label or bytes.uuid(id)
-    message.topics[scope.unnamed] = bytes.uuid(id)
+    scope.label = scope.label or bytes.uuid(id)
   end
 end
 

@@ -20,6 +20,7 @@ local add, hidden, set_text, take = items.add, items.hidden, items.set_text, cur
 local values = {}
 
 local ENVELOPE, LONGEST_STRING = 58, 32767
+local GROUP_KEY, TRANSACTION_KEY = 0, 1
 
 -- Returns the last item.
 local function add_aliases(tree, row, tvb, at, size, value)
@@ -28,6 +29,10 @@ local function add_aliases(tree, row, tvb, at, size, value)
     item = (alias.type == "ABSOLUTE_TIME" and items.hidden_time or hidden)(tree, alias.field, tvb, at, size, value)
   end
   return item
+end
+
+local function add_short_names(tree, row, tvb, at, size, value)
+  for _, field in ipairs(row.short_fields) do hidden(tree, field, tvb, at, size, value) end
 end
 
 function values.remark_on_null(message, tree, row)
@@ -47,7 +52,9 @@ local function add_fixed(message, tree, row, scope, at)
   local tvb, size = message.tvb, row.size
   local text = row.type == "uuid" and bytes.uuid(message.data:sub(at + 1, at + size)) or nil
   -- Wireshark would read the port of a signed alias as negative.
-  local alias = add_aliases(tree, row, tvb, at, size, row.type == "uint16" and tvb(at, size):uint() or nil)
+  local unsigned = row.type == "uint16" and tvb(at, size):uint() or nil
+  add_short_names(tree, row, tvb, at, size, unsigned)
+  local alias = add_aliases(tree, row, tvb, at, size, unsigned)
   local item = add(tree, row.field, tvb, at, size, text)
   if row.mark == "topicId" then
     items.show_instead(item, hidden(tree, fields.topic_id, tvb, at, size, text))
@@ -102,9 +109,9 @@ end
 for name in ("bool int8 int16 uint16 int32 uint32 int64 float64 uuid"):gmatch("%S+") do values[name] = read_fixed end
 
 -- The type of a coordinator's key follows the key from version 1 on, and comes first from version 4 on.
-local function is_group_key(message, scope)
+local function key_type_of(message, scope)
   local type_at = message.version >= 4 and scope.at or message.at
-  return message.version == 0 or message.data:byte(type_at + 1) == 0
+  return message.version == 0 and GROUP_KEY or message.data:byte(type_at + 1)
 end
 
 function values.string(message, tree, row, scope)
@@ -135,7 +142,11 @@ function values.string(message, tree, row, scope)
   local item = is_wanted and add(tree, row.field, tvb, at, size, text)
   if role == "transactionalId" then message.transactional_id = text end
   if role == "protocolType" then message.protocol_type = text end
-  if role == "coordinatorKey" and is_group_key(message, scope) then role = "group" end
+  if role == "mechanism" then message.mechanism = text end
+  if is_wanted then add_short_names(tree, row, tvb, at, size, text) end
+  local key_type = role == "coordinatorKey" and key_type_of(message, scope)
+  if key_type == GROUP_KEY then role = "group" end
+  if key_type == TRANSACTION_KEY then hidden(tree, fields.transactional_id, tvb, at, size, text) end
   if role == "topic" then
     scope.topic = text
     topics.set_name(message, scope, text)
@@ -178,6 +189,7 @@ function values.records(message, tree, row, scope)
   message.aborted_list = false
   if size < 0 then return set_text(add(tree, row.field, message.tvb, at, 0, 0), row.label, ": null") end
   if at + size <= message.stop then
+    message.has_record_field = true
     local stop = math.min(at + size, #message.data)
     local has_secrets = message.redacts and message.topic == secrets.METADATA_TOPIC
     -- Of the pieces of a snapshot, only the first begins with a batch.

@@ -78,6 +78,8 @@ void add_batch_fields(const HeaderItems& add, const Batch& b, Bytes entry) {
   add.time(max_timestamp, f.max_timestamp, old.batch_last_timestamp, b.max_timestamp);
   add.number(producer_id, f.producer_id, old.producer_id, b.producer_id);
   add.number(producer_epoch, f.producer_epoch, old.producer_epoch, b.producer_epoch);
+  add.out.twin(fields.any_producer_id, add.at(producer_id), 8, b.producer_id);
+  add.out.twin(fields.any_producer_epoch, add.at(producer_epoch), 2, b.producer_epoch);
   add.number(base_sequence, f.base_sequence, old.batch_base_sequence, b.base_sequence);
   add.number(records_count, f.count, old.batch_size, b.count);
 }

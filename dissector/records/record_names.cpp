@@ -47,6 +47,8 @@ int batch_fields_asked_for() {
               b.delete_horizon,
               b.producer_id,
               b.producer_epoch,
+              fields.any_producer_id,
+              fields.any_producer_epoch,
               b.base_sequence,
               b.count,
               b.compressed,

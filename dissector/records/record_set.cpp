@@ -100,12 +100,13 @@ struct Counter : RecordSink {
 
   void record(const Batch& b, const Record& r) {
     if (b.magic < 2 || b.draft) ++count.records;
-    if (!record_selected(set, b, r)) ++count.filtered;
+    if (!record_selected(set, b, r)) count.filtered += b.control ? 0 : 1;
     else if (++selected > preferences.max_records && preferences.max_records > 0) ++count.surplus;
     if (is_aborted(set, b, b.position)) ++count.aborted;
   }
   void end_batch(const Batch& b, const Error& e) noexcept {
-    if (b.magic == 2 && !b.draft && b.readable && b.count > 0) count.records += static_cast<std::uint64_t>(b.count);
+    const bool has_data = b.magic == 2 && !b.draft && !b.control;  // No application gets a transaction's markers.
+    if (has_data && b.readable && b.count > 0) count.records += static_cast<std::uint64_t>(b.count);
     selected = 0;
     if (e) ++count.unreadable;
     if (e && e.code != Code::tooLarge && e.code != Code::tooDense && e.code != Code::noMemory &&

@@ -11,6 +11,7 @@
 #include "listeners.h"
 #include "preferences.h"
 #include "record_fate.h"
+#include "request_secrets.h"
 #include "topics.h"
 #include "wanted.h"
 
@@ -43,13 +44,13 @@ BodyContext context_of(const Pdu& p) noexcept {
   return c;
 }
 
-/// Meets each topic of a body once, also where an entry has name and id, and each group, partition and error.
+/// Meets each topic of a body once, also where an entry has name and id, and each error and record set.
 class Reading {
  public:
   explicit Reading(const Body& b) noexcept : body_(b), rows_(b.tree && !b.withheld ? b.tree->nodes() : std::span<const TreeNode>{}) {}
 
   struct Meaning {
-    enum class Of : std::uint8_t { topic, partition, group, error, records } of = Of::topic;
+    enum class Of : std::uint8_t { topic, error, records } of = Of::topic;
     std::string_view text{};
     const std::uint8_t* id = nullptr;  ///< topic without a name
     std::int64_t number = 0;
@@ -67,16 +68,8 @@ class Reading {
       }
       const Mark mark = field(row.node).mark;
       if (mark == Mark::none) continue;
-      if (row.what == What::integer && mark == Mark::partition) {
-        m = {.of = Of::partition, .number = row.integer};
-        return ++at_, true;
-      }
       if (row.what == What::integer && mark == Mark::error && row.integer != 0) {
         m = {.of = Of::error, .number = row.integer, .row = &row};
-        return ++at_, true;
-      }
-      if (row.what == What::string && mark == Mark::group) {
-        m = {.of = Of::group, .text = text(value(row))};
         return ++at_, true;
       }
       if ((row.what == What::string && mark == Mark::topic) || (row.what == What::uuid && mark == Mark::topic_id)) {
@@ -176,32 +169,25 @@ BodySummary summarise(const Body& body, packet_info* pinfo) {
   BodySummary s;
   Reading reading(body);
   for (Reading::Meaning m; reading.next(m);) {
-    switch (m.of) {
-      case Of::topic:
-        if (++s.topic_count <= s.topics.size()) s.topics[s.topic_count - 1].name = topic_of(m, pinfo);
-        break;
-      case Of::partition:
-        if (s.topic_count > 0 && s.topic_count <= s.topics.size()) {
-          BodySummary::Topic& topic = s.topics[s.topic_count - 1];
-          if (++topic.partition_count <= topic.partitions.size())
-            topic.partitions[topic.partition_count - 1] = static_cast<std::int32_t>(m.number);
-        }
-        break;
-      case Of::group:
-        if (++s.group_count == 1) s.group = text_for_item(m.text, pinfo);
-        break;
-      case Of::error:
-        if (body.message->kind == Kind::response) count_error(s, body, *m.row, pinfo);
-        break;
-      case Of::records:
-        s.has_records = carries_record_sets(body.message->api_key);
-        break;
-    }
+    if (m.of == Of::error && body.message->kind == Kind::response) count_error(s, body, *m.row, pinfo);
+    if (m.of == Of::records) s.has_records = carries_record_sets(body.message->api_key);
   }
   visit_record_sets(body, &s.records, [](void* count, const RecordSet& set) {
     count_records(set, record_options(), *static_cast<RecordCount*>(count));
   });
   return s;
+}
+
+InfoSource info_source(const Body& body) noexcept {
+  const Pdu& pdu = *body.pdu;
+  InfoSource source{.rows = {}, .bytes = body.bytes, .topic_name = body.context.topic_name};
+  if (body.tree && !body.withheld) source.rows = body.tree->nodes();
+  const Pdu* const request = pdu.kind == Pdu::Kind::response && pdu.exchange ? pdu.exchange->request : nullptr;
+  if (request && request->has_group) source.group = request->words->group;
+  source.protocol_type = body.context.protocol_type;
+  source.mechanism = body.context.mechanism;
+  if (!preferences.show_secrets) source.secret_words = &secret_words_for(pdu);
+  return source;
 }
 
 void visit(const Body& body, packet_info* pinfo, void* with, ErrorVisitor error, TopicVisitor topic) {

@@ -11,17 +11,13 @@
 #include "kparse/json.h"
 #include "kparse/tree.h"
 #include "pdu.h"
+#include "protocol/info/info.h"
 #include "record_set.h"
 
 namespace kparse::dissector {
 
-/// What a body means to those who don't want all of it: the Info column, the statistics.
+/// The errors and records of a body, for the Info column.
 struct BodySummary {
-  struct Topic {
-    const char* name = nullptr;  ///< packet scope. An id that nothing names: the id
-    std::array<std::int32_t, 64> partitions{};
-    std::size_t partition_count = 0;  ///< may exceed the array
-  };
   struct ErrorCount {
     std::int16_t code = 0;
     std::uint32_t count = 0;
@@ -30,12 +26,8 @@ struct BodySummary {
     std::uint32_t last_struct = TreeNode::none;  ///< the row around the latest code
   };
 
-  std::array<Topic, 2> topics{};  ///< the first ones
-  std::size_t topic_count = 0;
   bool has_records = false;  ///< the message has a records field
   RecordCount records{};
-  const char* group = nullptr;  ///< the first one
-  std::size_t group_count = 0;
   std::array<ErrorCount, 2> errors{};  ///< the first codes that aren't 0
   std::uint32_t other_errors = 0;
   bool has_placed_error = false;  ///< an error belongs to a topic or a partition
@@ -65,6 +57,9 @@ inline constexpr int max_depth = 4;
 [[nodiscard]] Body decode_body(const Message&, int version, Bytes, const Pdu&, int depth);
 
 [[nodiscard]] BodySummary summarise(const Body&, packet_info*);
+
+/// It has no rows if the body is withheld.
+[[nodiscard]] InfoSource info_source(const Body&) noexcept;
 
 /// Calls `f(with, code, node)` for each error code field that isn't 0, `g(with, topic)` for each topic (packet scope).
 using ErrorVisitor = void (*)(void* with, std::int16_t code);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "body_values.h"
 
+#include <algorithm>
+#include <bit>
 #include <cstring>
 #include <utility>
 
@@ -22,6 +24,7 @@
 #include "protocol/schema/secrets.h"
 #include "request_secrets.h"
 #include "schema_fields.h"
+#include "short_names.h"
 #include "shorter_tree.h"
 #include "topics.h"
 
@@ -58,12 +61,16 @@ proto_item* add_number(const BodyItems& b, const TreeNode& t, proto_tree* tree) 
   }
 }
 
-expert_field* expert_of(Severity error_code) noexcept {
-  switch (error_code) {
+bool is_retriable_code(int code) noexcept {
+  return std::ranges::any_of(errors(), [code](const ErrorName& error) { return error.code == code && error.retriable; });
+}
+
+expert_field* expert_of(int code, std::string_view api) noexcept {
+  switch (severity_of_error(code, api)) {
     case Severity::error:
       return &experts.error_serious;
     case Severity::notice:
-      return &experts.error_transient;
+      return is_retriable_code(code) ? &experts.error_transient : &experts.error_notice;
     case Severity::info:
       return &experts.error_normal;
     case Severity::warning:
@@ -109,13 +116,22 @@ void add_error_code(const BodyItems& b, const TreeNode& t, proto_tree* tree, pro
   add_partition_error(b, t, tree);
   if (is_misread(p.at + p.length)) return;
   const Api* const api = find_api(b.body.message->api_key);
-  expert_field* const expert = expert_of(severity_of_error(static_cast<int>(t.integer), api ? api->name : ""));
+  expert_field* const expert = expert_of(static_cast<int>(t.integer), api ? api->name : "");
   if (name.empty())
     expert_add_info_format(b.pinfo, item, expert, "Error code %d", static_cast<int>(t.integer));
   else
     expert_add_info_format(b.pinfo, item, expert, "%.*s", static_cast<int>(name.size()), name.data());
   if (expert != &experts.error_code && wants_twin(experts.error_code.hf, tree))
     hidden(proto_tree_add_item(tree, experts.error_code.hf, b.tvb, p.at, p.length, ENC_NA));
+}
+
+/// Calls `add` with each short name of the row that is wanted.
+template <class Add>
+void add_short_names(const TreeNode& t, proto_tree* tree, const Add& add) {
+  for (std::uint32_t bits = short_names_of(t.node); bits != 0; bits &= bits - 1) {
+    const int hf = short_name_field(static_cast<std::size_t>(std::countr_zero(bits)));
+    if (wants_twin(hf, tree)) hidden(add(hf));
+  }
 }
 
 void add_integer(BodyItems& b, const TreeNode& t, proto_tree* tree) {
@@ -130,6 +146,11 @@ void add_integer(BodyItems& b, const TreeNode& t, proto_tree* tree) {
   }
   if (wants_old(b, t.node)) add_legacy_integer(tree, t.node, b.tvb, p.at, p.length, t.integer, b.body.version);
   if (!b.wants(t.node, Want::meaning)) return;
+  add_short_names(t, tree, [&](int hf) {
+    if (f.type == Type::boolean) return proto_tree_add_boolean(tree, hf, b.tvb, p.at, p.length, t.integer != 0);
+    if (f.type == Type::int64) return proto_tree_add_int64(tree, hf, b.tvb, p.at, p.length, t.integer);
+    return proto_tree_add_int(tree, hf, b.tvb, p.at, p.length, static_cast<gint32>(t.integer));
+  });
   // Where nobody asked for the field itself, the expert item still needs a place in the tree.
   if (f.mark == Mark::error) add_error_code(b, t, tree, item ? item : tree);
   if (f.mark == Mark::partition && wants_twin(fields.partition, tree))
@@ -186,6 +207,14 @@ bool is_one_of_several_groups(const BodyItems& b, const TreeNode& t) noexcept {
   return t.node == node::find_coordinator_request::coordinator_keys && b.body.bytes[0] == 0 && b.rows[t.parent].integer > 1;
 }
 
+bool is_transaction_key(const BodyItems& b, const TreeNode& t) noexcept {
+  namespace request = node::find_coordinator_request;
+  if (t.node != request::key && t.node != request::coordinator_keys) return false;
+  // The type follows a single key, and precedes an array of keys.
+  const std::size_t type_at = t.node == request::key ? t.offset + t.length : 0;
+  return b.body.version > 0 && type_at < b.body.bytes.size() && b.body.bytes[type_at] == 1;
+}
+
 void add_text(BodyItems& b, const TreeNode& t, proto_tree* tree, bool sensitive) {
   const Field& f = field(t.node);
   Place p = place_of(b, t);
@@ -200,7 +229,7 @@ void add_text(BodyItems& b, const TreeNode& t, proto_tree* tree, bool sensitive)
   const int general = f.mark == Mark::topic ? fields.topic : is_group ? fields.group : -1;
   const bool twin = general >= 0 && wants_twin(general, tree);
   const bool old = has_legacy(t.node) && wants_old(b, t.node);
-  if (!b.wants(t.node, Want::item) && !twin && !old) return;
+  if (!b.wants(t.node, Want::item) && !twin && !old && !b.wants(t.node, Want::meaning)) return;
   const std::string_view safe = shown_text(*b.body.pdu, f, value);
   if (safe != value) p.length = 0;
   const char* const shown = text_to_copy(safe, b.pinfo);
@@ -213,6 +242,9 @@ void add_text(BodyItems& b, const TreeNode& t, proto_tree* tree, bool sensitive)
   if (old) add_legacy_text(tree, t.node, b.tvb, p.at, p.length, b.pinfo, shown, b.body.version);
   if (twin) hidden(proto_tree_add_string(tree, general, b.tvb, p.at, p.length, shown));
   if (twin && b.all) show_twin_instead(item, general);
+  const auto add = [&](int hf) { return proto_tree_add_string(tree, hf, b.tvb, p.at, p.length, shown); };
+  add_short_names(t, tree, add);
+  if (is_transaction_key(b, t) && wants_twin(fields.any_transactional_id, tree)) hidden(add(fields.any_transactional_id));
 }
 
 proto_item* add_plain_bytes(const BodyItems& b, const TreeNode& t, proto_tree* tree) {

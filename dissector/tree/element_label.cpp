@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "element_label.h"
 
+#include <string>
+
 #include "items.h"
 #include "kparse/schema.h"
+#include "protocol/info/tables.h"
 #include "schema_fields.h"
 #include "topics.h"
 #include "value_strings.h"
@@ -77,9 +80,8 @@ const char* versions_label(const Body& body, std::uint32_t from, std::uint32_t e
                             static_cast<int>(hi->integer));
 }
 
-}  // namespace
-
-const char* element_label(const Body& body, std::uint32_t row, packet_info* pinfo) {
+/// The field that tells this struct from the others in its array, or nullptr.
+const TreeNode* naming_field(const Body& body, std::uint32_t row) {
   const auto rows = body.tree->nodes();
   const std::uint32_t from = row + 1, end = rows[row].end;
   const TreeNode* best = nullptr;
@@ -91,14 +93,35 @@ const char* element_label(const Body& body, std::uint32_t row, packet_info* pinf
     best = &rows[i];
     best_rank = r;
   }
-  if (!best) return nullptr;
+  return best;
+}
+
+const char* name_of_element(const Body& body, std::uint32_t row, const TreeNode* best, packet_info* pinfo) {
   if (best->what != What::integer) return text_of_row(body, *best, pinfo);
   const Field& f = field(best->node);
-  if (is_api_key(best->node)) return versions_label(body, from, end, *best, pinfo);
+  if (is_api_key(best->node)) return versions_label(body, row + 1, body.tree->nodes()[row].end, *best, pinfo);
   const auto value = static_cast<gint64>(best->integer);
   if (f.mark == Mark::partition) return wmem_strdup_printf(pinfo->pool, "Partition %" G_GINT64_FORMAT, value);
   if (f.mark == Mark::broker_id) return wmem_strdup_printf(pinfo->pool, "Broker %" G_GINT64_FORMAT, value);
   return wmem_strdup_printf(pinfo->pool, "%s %" G_GINT64_FORMAT, schema_label(best->node), value);
+}
+
+}  // namespace
+
+const char* element_label(const Body& body, std::uint32_t row, packet_info* pinfo) {
+  const auto rows = body.tree->nodes();
+  const TreeNode* const name = naming_field(body, row);
+  const char* label = name ? name_of_element(body, row, name, pinfo) : nullptr;
+  static std::string& value = *new std::string;  // Wireshark's errors skip destructors.
+  for (std::uint32_t i = row + 1; i < rows[row].end; i = rows[i].end) {
+    if (&rows[i] == name || rows[i].node == no_node || !tables::field_uses[rows[i].node].in_row) continue;
+    value.clear();
+    append_info_value(value, rows[i], info_source(body));
+    if (value.empty()) continue;
+    label = wmem_strdup_printf(pinfo->pool, "%s%s%s: %s", label ? label : "", label ? ", " : "",
+                               schema_label(rows[i].node), value.c_str());
+  }
+  return label;
 }
 
 }  // namespace kparse::dissector

@@ -339,6 +339,8 @@ void show_frame(const Pdu& p, Side sender, tvbuff_t* packet, packet_info* pinfo,
   if (info && message) {
     body = decode_body(*message, p.version, bytes_at(tvb, body_at), p, 0);
     col_append_str(pinfo->cinfo, COL_INFO, summary_of(*body, pinfo));
+  } else if (info && p.kind == Pdu::Kind::sasl) {
+    col_append_str(pinfo->cinfo, COL_INFO, summary_of_token(p, bytes_at(tvb, std::min(p.bytes, 4U)), pinfo));
   } else if (info && p.has_unmatched_batches) {
     col_append_str(pinfo->cinfo, COL_INFO, summary_of(unmatched_sets(p, bytes_at(tvb, 0), pinfo), pinfo));
   }

@@ -52,7 +52,7 @@ const Watched& own_experts() {
          {&experts.malformed, &experts.note, &experts.remark, &experts.bad_crc, &experts.records,
           &experts.unknown_magic, &experts.partial_batch, &experts.error_code, &experts.error_serious,
           &experts.error_transient, &experts.error_normal, &experts.draft, &experts.limit, &experts.schema_mismatch,
-          &experts.not_decoded, &experts.filtered})
+          &experts.error_notice, &experts.not_decoded, &experts.filtered})
       if (e->hf > 0) found->add(proto_registrar_get_nth(static_cast<unsigned>(e->hf)));
     return found;
   }();

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 #include <cinttypes>
-#include <cstring>
+#include <string>
 
 #include "body_values.h"
 #include "error_place.h"
@@ -16,36 +16,23 @@ namespace {
 
 const char* plural(std::uint64_t count) noexcept { return count == 1 ? "" : "s"; }
 
-/// " [0-2,5]"
-void append_partitions(wmem_strbuf_t* line, BodySummary::Topic& topic) {
-  const std::size_t count = topic.partition_count;
-  if (count == 0) return;
-  if (count > topic.partitions.size()) return wmem_strbuf_append_printf(line, " [%zu partitions]", count);
-  auto& numbers = topic.partitions;
-  std::sort(numbers.begin(), numbers.begin() + count);
-  for (std::size_t first = 0, last = 0; first < count; first = ++last) {
-    while (last + 1 < count && std::int64_t{numbers[last + 1]} - numbers[last] <= 1) ++last;
-    wmem_strbuf_append_printf(line, first == 0 ? " [%d" : ",%d", numbers[first]);
-    if (numbers[last] != numbers[first]) wmem_strbuf_append_printf(line, "-%d", numbers[last]);
-  }
-  wmem_strbuf_append_c(line, ']');
-}
-
-void append_topics(wmem_strbuf_t* line, BodySummary& summary) {
-  const std::size_t named = std::min(summary.topic_count, summary.topics.size());
-  for (std::size_t i = 0; i < named; ++i) {
-    wmem_strbuf_append(line, i == 0 ? " · " : ", ");
-    wmem_strbuf_append(line, summary.topics[i].name);
-    append_partitions(line, summary.topics[i]);
-  }
-  if (const std::size_t more = summary.topic_count - named; more > 0)
-    wmem_strbuf_append_printf(line, " and %zu more topic%s", more, plural(more));
+/// Wireshark's errors skip destructors, so this is never destroyed.
+std::string& empty_scratch_text() {
+  static std::string& text = *new std::string;
+  text.clear();
+  return text;
 }
 
 /// " (payments-7, stock-0 and 3 more)"
 void append_places(wmem_strbuf_t* line, const BodySummary::ErrorCount& error) {
   const std::size_t named = std::min<std::size_t>(error.place_count, error.places.size());
-  for (std::size_t i = 0; i < named; ++i) wmem_strbuf_append_printf(line, i == 0 ? " (%s" : ", %s", error.places[i]);
+  constexpr std::size_t longest_place = 260;  // The longest topic has 249 bytes, and the partition must not be cut off.
+  std::string& places = empty_scratch_text();
+  for (std::size_t i = 0; i < named; ++i) {
+    places += i == 0 ? " (" : ", ";
+    append_info_text(places, error.places[i], longest_place);
+  }
+  wmem_strbuf_append(line, places.c_str());
   if (error.place_count > named) wmem_strbuf_append_printf(line, " and %zu more", error.place_count - named);
   wmem_strbuf_append_c(line, ')');
 }
@@ -106,8 +93,7 @@ const char* title_of(const Pdu& p, packet_info* pinfo) {
                                   guess->name.data());
       return "Response without request";
     case Pdu::Kind::sasl:
-      return *p.words->mechanism ? wmem_strdup_printf(pinfo->pool, "SASL token (%s)", p.words->mechanism)
-                                 : "SASL token";
+      return "SASL token";
     case Pdu::Kind::gap:
       return wmem_strdup_printf(pinfo->pool, "%" PRIu64 " bytes %s", p.missing,
                                 p.cut ? "cut by the snapshot length" : "not in this capture");
@@ -145,18 +131,22 @@ const char* summary_of(const Body& body, packet_info* pinfo) {
   if (is_malformed(body) || summary.records.malformed || summary.records.bad_crc > 0)
     wmem_strbuf_append(line, " [Malformed]");
   append_errors(line, summary, pinfo);
-  const Pdu* const request = body.pdu->exchange ? body.pdu->exchange->request : nullptr;
-  if (!summary.group && request && request->has_group) summary.group = text_for_item(request->words->group, pinfo);
-  if (summary.group && *summary.group) wmem_strbuf_append_printf(line, " · group %s", summary.group);
-  if (summary.group_count > 1) wmem_strbuf_append_printf(line, " and %zu more", summary.group_count - 1);
+  InfoSource source = info_source(body);
+  source.has_error = summary.errors[0].count > 0;
   // Beside an error, a healthy topic would look like the one that failed.
-  if (!summary.has_placed_error) append_topics(line, summary);
+  source.omits_topics = summary.has_placed_error;
+  std::string& info = empty_scratch_text();
+  append_info(info, *body.message, source);
+  wmem_strbuf_append(line, info.c_str());
   if (summary.has_records || summary.records.records > 0) append_records(line, summary.records);
-  // tshark prints the Info column as it is, and names from a capture must not steer a terminal.
-  char* const text = wmem_strbuf_finalize(line);
-  std::replace_if(
-      text, text + std::strlen(text), [](char c) { return g_ascii_iscntrl(c); }, '?');
-  return text;
+  return wmem_strbuf_get_str(line);
+}
+
+const char* summary_of_token(const Pdu& p, Bytes token, packet_info* pinfo) {
+  if (!*p.words->mechanism) return "";
+  std::string& login = empty_scratch_text();
+  append_login(login, p.words->mechanism, p.whole() ? token : Bytes{});
+  return wmem_strdup_printf(pinfo->pool, " · %s", login.c_str());
 }
 
 }  // namespace kparse::dissector

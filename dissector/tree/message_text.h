@@ -15,5 +15,7 @@ namespace kparse::dissector {
 /// " · orders [0-2] · 12 records", " · NOT_LEADER_OR_FOLLOWER (orders-1)", or "" if there is nothing to say.
 [[nodiscard]] const char* summary_of(const Body&, packet_info*);
 [[nodiscard]] const char* summary_of(std::span<const RecordSet> sets, packet_info* pinfo);
+/// The same for a SASL token that is not inside a request.
+[[nodiscard]] const char* summary_of_token(const Pdu&, Bytes token, packet_info*);
 
 }  // namespace kparse::dissector

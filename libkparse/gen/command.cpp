@@ -9,6 +9,7 @@
 #include "check.h"
 #include "classes.h"
 #include "emit.h"
+#include "emit_info.h"
 #include "lua.h"
 #include "lua_rows.h"
 #include "parse.h"
@@ -45,9 +46,11 @@ int compile(const fs::path& dir, const fs::path* out, std::string& messages) {
   const Schema schema = parse_folder(dir, d);
   if (d.ok()) check(schema, d);
   if (d.ok()) check_classes(schema, d);
+  for (const Message& message : schema.messages) info_of(message, d);
   if (!d.ok() || !out) return report(d, messages);
   const Emitted e = emit(schema);
   return write(*out / "schema_tables.cpp", e.tables, messages) && write(*out / "protocol/schema/rows.h", e.rows, messages) &&
+                 write(*out / "info_tables.cpp", emit_info(schema), messages) &&
                  write(*out / "include/kparse/node.h", e.nodes, messages) &&
                  write(*out / "include/kparse/api_key.h", e.api_keys, messages)
              ? 0
@@ -75,6 +78,7 @@ int lua(const fs::path& source, const fs::path& out, std::string& messages) {
   Diagnostics d;
   const Schema schema = parse_folder(source / "libkparse/schema", d);
   if (d.ok()) check(schema, d);
+  for (const Message& message : schema.messages) info_of(message, d);
   if (!d.ok()) return report(d, messages);
   const fs::path runtime = source / "dissector/lua";
   const fs::path severities = source / "libkparse/src/checks/lint/errors/error_severity.txt";

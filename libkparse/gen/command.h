@@ -6,6 +6,7 @@
 //      kschema import KAFKA/clients/src/main/resources/common/message --to libkparse/schema
 //    The import keeps what you added. It refuses to change an old version's layout, and refuses header versions that
 //    do not follow from the flexible versions. It guesses a new field's mark, but you must add the field's class.
+//    A new API needs `info` statements, which info.h describes.
 // 2. Add new error codes to errors.k and libkparse/src/checks/lint/errors/error_severity.txt, and a released version to
 //    releases.k.
 // 3. If a field that an event carries is new, renamed or moved, list it in libkparse/src/stream/session/parts.cpp.

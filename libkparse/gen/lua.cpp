@@ -5,6 +5,7 @@
 #include <span>
 #include <sstream>
 
+#include "emit_info.h"
 #include "src/protocol/schema/secret_names.h"
 
 namespace kschema {
@@ -47,8 +48,10 @@ class LuaTables {
 
   std::string write(const std::string& severities) {
     out_ << "local schema = { apis = {}, enums = {}, errors = {}, severities = {}, secret_records = {} }\n"
-         << "schema.consumer = {}\n";
+         << "schema.consumer, schema.retriable = {}, {}\nschema.short_names = " << lua_short_names() << '\n';
     for (const Message& message : schema_.messages) {
+      Diagnostics reported_earlier;
+      info_ = info_of(message, reported_earlier);
       if (message.is_api()) write_api(message);
       if (message.name.starts_with("ConsumerProtocol")) write_consumer_data(message);
       if (const std::string secrets = secrets_in(message); message.area == "metadata" && !secrets.empty())
@@ -61,6 +64,8 @@ class LuaTables {
     }
     for (const ErrorCode& error : schema_.errors)
       out_ << "schema.errors[" << error.code << "] = " << lua_string(error.name) << '\n';
+    for (const ErrorCode& error : schema_.errors)
+      if (error.retriable) out_ << "schema.retriable[" << error.code << "] = true\n";
     write_words("secret_config_words", kparse::secret_config_words);
     write_words("harmless_configs", kparse::harmless_configs);
     write_words("http_endings", kparse::http_endings);
@@ -90,7 +95,8 @@ class LuaTables {
            << ", last = " << message.versions.hi
            << ", flexible = " << (message.flexible.empty() ? "math.huge" : std::to_string(message.flexible.lo))
            << " }\n";
-    out_ << api << '.' << message.kind << " = {" << (secrets_in(message).empty() ? "" : " secrets = true,");
+    out_ << api << '.' << message.kind << " = {" << (secrets_in(message).empty() ? "" : " secrets = true,")
+         << "\n  info = " << lua_terms(info_.items) << ",\n ";
     write_fields(message.fields, message.name, "");
     if (!message.alternatives.empty()) out_ << ", alternatives = {";
     for (const Alternative& layout : message.alternatives) {
@@ -102,7 +108,8 @@ class LuaTables {
   }
 
   void write_consumer_data(const Message& message) {
-    out_ << "schema.consumer." << message.name << " = { last = " << message.versions.hi << ',';
+    out_ << "schema.consumer." << message.name << " = { last = " << message.versions.hi
+         << ", info = " << lua_terms(info_.items) << ',';
     write_fields(message.fields, message.name, "");
     out_ << " }\n";
   }
@@ -120,6 +127,7 @@ class LuaTables {
       if (!f.nullable.empty() && f.nullable.hi < f.versions.hi) out_ << ", last_nullable = " << f.nullable.hi;
       if (!f.mark.empty()) out_ << ", mark = " << lua_string(f.mark);
       if (const auto found = enums_.find(path); found != enums_.end()) out_ << ", enum = " << lua_string(found->second);
+      out_ << lua_info_members(info_, f);
       if (f.type == "struct") {
         out_ << ',';
         write_fields(f.fields, path, indent + "  ");
@@ -147,6 +155,7 @@ class LuaTables {
 
   const Schema& schema_;
   std::map<std::string, std::string> enums_;  ///< By the path of a field.
+  Info info_;                                 ///< Of the message that is being written.
   std::ostringstream out_;
 };
 

@@ -125,6 +125,7 @@ std::string merge_message(const Imported& in, Message& old) {
   if (m.api_key < 0) m.api_key = old.api_key;
   if (old.kind == "early-data") m.kind = old.kind;
   m.place = old.place;
+  m.info = old.info;
   m.alternatives = old.alternatives;
   if (!problem.empty()) return problem;
   for (int v = m.versions.lo; v <= m.versions.hi; ++v) {

@@ -56,6 +56,13 @@ struct Alternative {
   std::vector<Field> fields;
 };
 
+/// An `info` or `rows` line; see info.h.
+struct Statement {
+  Place place;
+  std::string word;
+  std::string text;
+};
+
 struct Message {
   Place place;
   std::string kind;  ///< request, response, header, data, metadata, key, value, early-data
@@ -69,6 +76,7 @@ struct Message {
   std::string was;  ///< former name, without "Request"
   std::string listeners;
   std::vector<Field> fields;
+  std::vector<Statement> info;
   std::vector<Alternative> alternatives;
   bool is_api() const { return kind == "request" || kind == "response"; }
 };

@@ -86,6 +86,8 @@ class Parser {
       open(std::move(m));
     } else if (word == "alternative") {
       alternative(line);
+    } else if (word == "info" || word == "rows") {
+      info(line);
     } else if (list_ = start_list(line, schema_, diagnostics_); list_ != List::none) {
       into_ = Into::list;
     } else {
@@ -155,6 +157,14 @@ class Parser {
     list.push_back(std::move(a));
     levels_ = {{0, &list.back().fields, versions_}};
     into_ = Into::fields;
+  }
+
+  void info(const Line& line) {
+    if (schema_.messages.empty() || schema_.messages.back().place.file != file_ || line.words.size() < 2)
+      return say(line, "'" + line.words[0] + "' needs a message above it, and something to show");
+    Statement statement{line.place, line.words[0], line.words[1]};
+    for (std::size_t i = 2; i < line.words.size(); ++i) statement.text += ' ' + line.words[i];
+    schema_.messages.back().info.push_back(std::move(statement));
   }
 
   void below(Line& line) {

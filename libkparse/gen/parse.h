@@ -25,6 +25,7 @@
 //
 // `alternative VERSION plain|flexible in FIRST .. LAST` begins one version of the message above it, as older releases
 // wrote it. `area NAME` gives the Kafka module of what follows, and the default is `clients`.
+// `info` and `rows` say what the message above them is about; see info.h.
 //
 // A field is `name type [versions] [attributes]`, in wire order, with the camelCase name of Kafka's JSON. By default it
 // has its parent's versions. The types are bool, int8, int16, int32, int64, uint16, uint32, float64, uuid, string,

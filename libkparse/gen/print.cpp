@@ -110,6 +110,10 @@ std::string print(const std::vector<const Message*>& messages) {
       out +=
           m->kind + " " + (m->api_key < 0 ? "" : std::to_string(m->api_key) + " ") + m->name + "  " + head(*m) + "\n";
     print_fields(m->fields, m->versions, out);
+    for (const Statement& s : m->info) {
+      comments(s.place, 0, out);
+      out += s.word + " " + s.text + (s.place.beside.empty() ? "" : "  " + s.place.beside) + "\n";
+    }
     for (const Alternative& a : m->alternatives) {
       out += "\n";
       comments(a.place, 0, out);

@@ -12,6 +12,7 @@ request
     partitionData  []
       index        int32          @partition
       records      records        null
+info transaction {transactionalId} | {topicData}
 
 response
   responses                     []
@@ -36,3 +37,4 @@ response
     host                        string        class name  @host
     port                        int32         @port
     rack                        string        null  default null  class name
+info {responses @baseOffset}

@@ -31,6 +31,7 @@ request
     topic                 string   7-12  entity topicName  ignorable  class name  @topic
     partitions            []int32        @partition
   rackId                  string   11+   ignorable  class name
+info replica {replicaId,replicaState.replicaId number} | {topics @fetchOffset} | forgets {forgottenTopicsData}
 
 response
   throttleTimeMs            int32    1+    ignorable  @throttle
@@ -64,3 +65,5 @@ response
     host                    string         class name  @host
     port                    int32          @port
     rack                    string         null  default null  class name
+info {responses}
+rows responses.partitions.highWatermark

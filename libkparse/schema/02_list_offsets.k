@@ -13,6 +13,7 @@ request
       timestamp           int64
       maxNumOffsets       int32   0    default 1
   timeoutMs               int32   10+  ignorable
+info {topics @timestamp}
 
 response
   throttleTimeMs       int32    2+  ignorable  @throttle
@@ -25,3 +26,4 @@ response
       offset           int64    1+  default -1
       leaderEpoch      int32    4+  default -1
       oldStyleOffsets  []int64  0
+info {topics @offset}

@@ -9,6 +9,7 @@ request
   allowAutoTopicCreation              bool    4+    default true
   includeClusterAuthorizedOperations  bool    8-10
   includeTopicAuthorizedOperations    bool    8+
+info {topics null all topics} | {topics}
 
 response
   throttleTimeMs               int32    3+    ignorable  @throttle
@@ -35,3 +36,5 @@ response
     topicAuthorizedOperations  int32    8+    default -2147483648
   errorCode                    int16    13+   ignorable  @error
   clusterAuthorizedOperations  int32    8-10  default -2147483648
+info {brokers count broker} | {topics}
+rows brokers.host brokers.port topics.partitions.leaderId

@@ -17,6 +17,7 @@ request
       committedLeaderEpoch   int32   6+   default -1  ignorable
       commitTimestamp        int64   1    default -1
       committedMetadata      string       null  class data
+info generation {generationIdOrMemberEpoch} | member {memberId} | {topics @committedOffset}
 
 response
   throttleTimeMs      int32   3+   ignorable  @throttle
@@ -26,3 +27,4 @@ response
     partitions        []
       partitionIndex  int32        @partition
       errorCode       int16        @error
+info {topics}

@@ -16,6 +16,7 @@ request
     name                string        entity topicName  class name  @topic
     partitionIndexes    []int32       @partition
   requireStable         bool     7+
+info {topics,groups.topics null all topics} | {topics,groups.topics}
 
 response
   throttleTimeMs              int32   3+   ignorable  @throttle
@@ -40,3 +41,4 @@ response
       metadata                string       null  class data
       errorCode               int16        @error
   errorCode                   int16   2-7  ignorable  @error
+info {topics,groups.topics @committedOffset}

@@ -6,6 +6,7 @@ request
   key              string    0-3  class name
   keyType          int8      1+
   coordinatorKeys  []string  4+   class name
+info {keyType} {key,coordinatorKeys}
 
 response
   throttleTimeMs  int32   1+   ignorable  @throttle
@@ -21,3 +22,4 @@ response
   nodeId          int32   0-3  entity brokerId  @brokerId
   host            string  0-3  class name  @host
   port            int32   0-3  @port
+info broker {nodeId} at {host}:{port} | {coordinators: broker {nodeId} at {host}:{port}}

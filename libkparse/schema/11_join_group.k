@@ -13,6 +13,8 @@ request
     name              string      key  class word  @protocolName
     metadata          bytes       class data  @metadata
   reason              string  8+  null  default null  ignorable  class text
+info member {memberId} | instance {groupInstanceId} | subscribes to {protocols.metadata} | protocol {protocols.name}
+info "{reason}"
 
 response
   throttleTimeMs     int32   2+  ignorable  @throttle
@@ -27,3 +29,5 @@ response
     memberId         string      class name  @member
     groupInstanceId  string  5+  null  default null  ignorable  class name
     metadata         bytes       class data  @metadata
+info generation {generationId} | member {memberId} | leader {leader} | protocol {protocolName}
+info {members count member}

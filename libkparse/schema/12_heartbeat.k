@@ -7,7 +7,9 @@ request
   generationId     int32       @generation
   memberId         string      class name  @member
   groupInstanceId  string  3+  null  default null  class name
+info generation {generationId} | member {memberId}
 
 response
   throttleTimeMs  int32  1+  ignorable  @throttle
   errorCode       int16      @error
+info none

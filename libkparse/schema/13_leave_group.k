@@ -9,6 +9,7 @@ request
     groupInstanceId  string       null  default null  class name
     reason           string  5+   null  default null  ignorable  class text
   memberId           string  0-2  class name  @member
+info member {memberId,members.memberId} | instance {members.groupInstanceId} | "{members.reason}"
 
 response
   throttleTimeMs     int32   1+  ignorable  @throttle
@@ -17,3 +18,4 @@ response
     memberId         string      class name  @member
     groupInstanceId  string      null  class name
     errorCode        int16       @error
+info member {members.memberId}

@@ -12,6 +12,7 @@ request
   assignments      []
     memberId       string      class name  @member
     assignment     bytes       class data  @assignment
+info generation {generationId} | member {memberId} | assigns {assignments: {memberId}: {assignment or nothing}}
 
 response
   throttleTimeMs  int32   1+  ignorable  @throttle
@@ -19,3 +20,4 @@ response
   protocolType    string  5+  null  default null  ignorable  class word  @protocolType
   protocolName    string  5+  null  default null  ignorable  class word  @protocolName
   assignment      bytes       class data  @assignment
+info assigned {assignment or nothing}

@@ -5,6 +5,7 @@ api 15 DescribeGroups  0-6  flexible 5+  listeners broker
 request
   groups                       []string      entity groupId  class name  @group
   includeAuthorizedOperations  bool      3+
+info none
 
 response
   throttleTimeMs          int32   1+  ignorable  @throttle
@@ -23,3 +24,4 @@ response
       memberMetadata      bytes       class data  @metadata
       memberAssignment    bytes       class data  @assignment
     authorizedOperations  int32   3+  default -2147483648
+info {groups.groupState} | {groups.members count member}

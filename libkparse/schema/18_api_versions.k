@@ -7,6 +7,7 @@ request
   clientSoftwareVersion  string  3+  ignorable  class word  @softwareVersion
   clusterId              string  5+  null  default null  ignorable  class name  @clusterId
   nodeId                 int32   5+  default -1  ignorable
+info {clientSoftwareName} {clientSoftwareVersion}
 
 response
   errorCode               int16       @error
@@ -25,3 +26,4 @@ response
     maxVersionLevel       int16
     minVersionLevel       int16
   zkMigrationReady        bool    3+  tag 3  ignorable
+info {apiKeys count API}

@@ -15,6 +15,7 @@ request
       value            string       null  class data  @configValue
   timeoutMs            int32        default 60000
   validateOnly         bool     1+
+info {topics: {name}, partitions {numPartitions}, replicas {replicationFactor}} | {validateOnly validate only/}
 
 response
   throttleTimeMs          int32   2+  ignorable  @throttle
@@ -32,3 +33,4 @@ response
       readOnly            bool
       configSource        int8        default -1  ignorable
       isSensitive         bool        @configSensitive
+info {topics}

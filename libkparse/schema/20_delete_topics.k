@@ -8,6 +8,7 @@ request
     topicId   uuid           @topicId
   topicNames  []string  0-5  entity topicName  ignorable  class name  @topic
   timeoutMs   int32
+info {topics} | {topicNames}
 
 response
   throttleTimeMs  int32   1+  ignorable  @throttle
@@ -16,3 +17,4 @@ response
     topicId       uuid    6+  ignorable  @topicId
     errorCode     int16       @error
     errorMessage  string  5+  null  default null  ignorable  class text
+info {responses}

@@ -9,6 +9,7 @@ request
       partitionIndex  int32   @partition
       offset          int64
   timeoutMs           int32
+info {topics @offset}
 
 response
   throttleTimeMs      int32   @throttle
@@ -18,3 +19,4 @@ response
       partitionIndex  int32   key  @partition
       lowWatermark    int64
       errorCode       int16   @error
+info {topics @lowWatermark}

@@ -9,6 +9,7 @@ request
   producerEpoch         int16   3+  default -1  @producerEpoch
   enable2Pc             bool    6+
   keepPreparedTxn       bool    6+
+info transaction {transactionalId} | producer {producerId} epoch {producerEpoch}
 
 response
   throttleTimeMs           int32      ignorable  @throttle
@@ -17,3 +18,4 @@ response
   producerEpoch            int16      @producerEpoch
   ongoingTxnProducerId     int64  6+  default -1  entity producerId  @producerId
   ongoingTxnProducerEpoch  int16  6+  default -1
+info producer {producerId} epoch {producerEpoch}

@@ -10,6 +10,7 @@ request
       partition           int32       @partition
       currentLeaderEpoch  int32   2+  default -1  ignorable
       leaderEpoch         int32
+info {topics} | leader epoch {topics.partitions.leaderEpoch}
 
 response
   throttleTimeMs   int32   2+  ignorable  @throttle
@@ -20,3 +21,4 @@ response
       partition    int32       @partition
       leaderEpoch  int32   1+  default -1  ignorable
       endOffset    int64       default -1
+info {topics @endOffset}

@@ -17,6 +17,8 @@ request
   v3AndBelowTopics           []       0-3
     name                     string        entity topicName  key  class name  @topic
     partitions               []int32       @partition
+info transaction {v3AndBelowTransactionalId,transactions.transactionalId} | {v3AndBelowTopics,transactions.topics}
+info {transactions.verifyOnly verify only/}
 
 response
   throttleTimeMs            int32        @throttle
@@ -33,3 +35,4 @@ response
     resultsByPartition      []
       partitionIndex        int32        key  @partition
       partitionErrorCode    int16        @error
+info {resultsByTopicV3AndBelow,resultsByTransaction.topicResults}

@@ -7,7 +7,9 @@ request
   producerId       int64   entity producerId  @producerId
   producerEpoch    int16   @producerEpoch
   groupId          string  entity groupId  class name  @group
+info transaction {transactionalId}
 
 response
   throttleTimeMs  int32  @throttle
   errorCode       int16  @error
+info none

@@ -7,9 +7,11 @@ request
   producerId       int64   entity producerId  @producerId
   producerEpoch    int16   @producerEpoch
   committed        bool
+info {committed commit/abort} transaction {transactionalId} | producer {producerId} epoch {producerEpoch}
 
 response
   throttleTimeMs  int32      @throttle
   errorCode       int16      @error
   producerId      int64  5+  default -1  entity producerId  ignorable  @producerId
   producerEpoch   int16  5+  default -1  ignorable  @producerEpoch
+info producer {producerId} epoch {producerEpoch}

@@ -12,6 +12,7 @@ request
       partitionIndexes  []int32      @partition
     coordinatorEpoch    int32
     transactionVersion  int8     2+  ignorable
+info {markers: {transactionResult commit/abort} producer {producerId} epoch {producerEpoch}} | {markers.topics}
 
 response
   markers               []
@@ -21,3 +22,4 @@ response
       partitions        []
         partitionIndex  int32   @partition
         errorCode       int16   @error
+info {markers.topics}

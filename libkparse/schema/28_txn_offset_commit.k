@@ -18,6 +18,7 @@ request
       committedOffset        int64
       committedLeaderEpoch   int32   2+   default -1  ignorable
       committedMetadata      string       null  class data
+info transaction {transactionalId} | generation {generationIdOrMemberEpoch} | {topics @committedOffset}
 
 response
   throttleTimeMs      int32        @throttle
@@ -27,3 +28,4 @@ response
     partitions        []
       partitionIndex  int32        @partition
       errorCode       int16        @error
+info {topics}

@@ -10,6 +10,7 @@ request
   hostFilter          string      null  class name
   operation           int8
   permissionType      int8
+info {permissionType} {principalFilter} {operation} on {resourceTypeFilter} {resourceNameFilter}
 
 response
   throttleTimeMs      int32       @throttle
@@ -24,3 +25,4 @@ response
       host            string      class name
       operation       int8
       permissionType  int8
+info {resources.acls count ACL} | {resources: {resourceType} {resourceName}}

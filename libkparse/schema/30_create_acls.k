@@ -11,9 +11,11 @@ request
     host                 string      class name
     operation            int8
     permissionType       int8
+info {creations: {permissionType} {principal} {operation} on {resourceType} {resourceName}}
 
 response
   throttleTimeMs  int32   @throttle
   results         []
     errorCode     int16   @error
     errorMessage  string  null  class text
+info none

@@ -11,6 +11,7 @@ request
     hostFilter          string      null  class name
     operation           int8
     permissionType      int8
+info {filters: {permissionType} {principalFilter} {operation} on {resourceTypeFilter} {resourceNameFilter}}
 
 response
   throttleTimeMs      int32       @throttle
@@ -27,3 +28,4 @@ response
       host            string      class name
       operation       int8
       permissionType  int8
+info deleted {filterResults.matchingAcls count ACL}

@@ -9,6 +9,7 @@ request
     configurationKeys   []string      null  class word
   includeSynonyms       bool      1+
   includeDocumentation  bool      3+
+info {resources: {resourceType} {resourceName}} | {resources.configurationKeys}
 
 response
   throttleTimeMs     int32       @throttle
@@ -30,3 +31,4 @@ response
         source       int8
       configType     int8    3+  ignorable
       documentation  string  3+  null  ignorable  class text
+info {results: {resourceType} {resourceName}} | {results.configs count config}

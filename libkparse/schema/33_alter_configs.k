@@ -10,6 +10,7 @@ request
       name        string  key  class word  @configName
       value       string  null  class data  @configValue
   validateOnly    bool
+info {resources: {resourceType} {resourceName}} | {resources.configs.name} | {validateOnly validate only/}
 
 response
   throttleTimeMs  int32   @throttle
@@ -18,3 +19,4 @@ response
     errorMessage  string  null  class text
     resourceType  int8
     resourceName  string  class name
+info {responses: {resourceType} {resourceName}}

@@ -8,6 +8,7 @@ request
     topics        []
       name        string   entity topicName  key  class name  @topic
       partitions  []int32  @partition
+info {dirs: {topics} to {path}}
 
 response
   throttleTimeMs      int32   @throttle
@@ -16,3 +17,4 @@ response
     partitions        []
       partitionIndex  int32   @partition
       errorCode       int16   @error
+info {results}

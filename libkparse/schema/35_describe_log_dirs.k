@@ -6,6 +6,7 @@ request
   topics        []       null
     topic       string   entity topicName  key  class name  @topic
     partitions  []int32  @partition
+info {topics null all topics} | {topics}
 
 response
   throttleTimeMs        int32       @throttle
@@ -23,3 +24,4 @@ response
     totalBytes          int64   4+  default -1  ignorable
     usableBytes         int64   4+  default -1  ignorable
     isCordoned          bool    5+  ignorable
+info {results.logDir} | {results.topics}

@@ -10,6 +10,7 @@ request
       brokerIds  []int32  entity brokerId
   timeoutMs      int32
   validateOnly   bool
+info {topics: {name} to {count} partitions} | {validateOnly validate only/}
 
 response
   throttleTimeMs  int32   @throttle
@@ -17,3 +18,4 @@ response
     name          string  entity topicName  class name  @topic
     errorCode     int16   @error
     errorMessage  string  null  default null  class text
+info {results}

@@ -9,6 +9,7 @@ request
     principalType     string      class word
     principalName     string      class name
   maxLifetimeMs       int64
+info owner {ownerPrincipalName} | renewer {renewers.principalName}
 
 response
   errorCode                    int16       @error
@@ -22,3 +23,4 @@ response
   tokenId                      string      class name
   hmac                         bytes       secret
   throttleTimeMs               int32       @throttle
+info owner {principalName}

@@ -6,6 +6,7 @@ request
   owners           []      null
     principalType  string  class word
     principalName  string  class name
+info {owners null all owners} | owner {owners.principalName}
 
 response
   errorCode                      int16       @error
@@ -23,3 +24,4 @@ response
       principalType              string      class word
       principalName              string      class name
   throttleTimeMs                 int32       @throttle
+info {tokens count token}

@@ -8,6 +8,7 @@ request
     topic          string       entity topicName  key  class name  @topic
     partitions     []int32      @partition
   timeoutMs        int32        default 60000
+info {electionType} | {topicPartitions null all topics} | {topicPartitions}
 
 response
   throttleTimeMs          int32       @throttle
@@ -18,3 +19,4 @@ response
       partitionId         int32       @partition
       errorCode           int16       @error
       errorMessage        string      null  class text
+info {replicaElectionResults}

@@ -11,6 +11,8 @@ request
       configOperation  int8    key
       value            string  null  class data  @configValue
   validateOnly         bool
+info {resources: {resourceType} {resourceName}} | {resources.configs: {configOperation} {name}}
+info {validateOnly validate only/}
 
 response
   throttleTimeMs  int32   @throttle
@@ -19,3 +21,4 @@ response
     errorMessage  string  null  class text
     resourceType  int8
     resourceName  string  class name
+info {responses: {resourceType} {resourceName}}

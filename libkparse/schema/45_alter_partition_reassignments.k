@@ -10,6 +10,7 @@ request
     partitions                  []
       partitionIndex            int32        @partition
       replicas                  []int32      null  default null  entity brokerId
+info {topics} | to brokers {topics.partitions: {replicas}}
 
 response
   throttleTimeMs                int32       @throttle
@@ -22,3 +23,4 @@ response
       partitionIndex            int32       @partition
       errorCode                 int16       @error
       errorMessage              string      null  class text
+info {responses}

@@ -7,6 +7,7 @@ request
   topics              []       null  default null
     name              string   entity topicName  class name  @topic
     partitionIndexes  []int32  @partition
+info {topics null all topics} | {topics}
 
 response
   throttleTimeMs        int32    @throttle
@@ -19,3 +20,4 @@ response
       replicas          []int32  entity brokerId
       addingReplicas    []int32  entity brokerId
       removingReplicas  []int32  entity brokerId
+info {topics or no reassignments}

@@ -8,6 +8,7 @@ request
     name              string  entity topicName  key  class name  @topic
     partitions        []
       partitionIndex  int32   @partition
+info {topics}
 
 response
   errorCode           int16   @error
@@ -17,3 +18,4 @@ response
     partitions        []
       partitionIndex  int32   key  @partition
       errorCode       int16   @error
+info {topics}

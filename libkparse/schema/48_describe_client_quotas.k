@@ -8,6 +8,7 @@ request
     matchType   int8
     match       string  null  class name
   strict        bool
+info {components: {entityType} {match}}
 
 response
   throttleTimeMs  int32    @throttle
@@ -20,3 +21,4 @@ response
     values        []
       key         string   class word
       value       float64
+info {entries.entity: {entityType} {entityName}} | {entries.values.key}

@@ -12,6 +12,8 @@ request
       value       float64
       remove      bool
   validateOnly    bool
+info {entries.entity: {entityType} {entityName}} | {entries.ops: {remove remove/set} {key}}
+info {validateOnly validate only/}
 
 response
   throttleTimeMs  int32   @throttle
@@ -21,3 +23,4 @@ response
     entity        []
       entityType  string  class word
       entityName  string  null  class name
+info {entries.entity: {entityType} {entityName}}

@@ -5,6 +5,7 @@ api 50 DescribeUserScramCredentials  0  flexible 0+  listeners broker,controller
 request
   users   []      null
     name  string  class name
+info {users null all users} | user {users.name}
 
 response
   throttleTimeMs     int32   @throttle
@@ -17,3 +18,4 @@ response
     credentialInfos  []
       mechanism      int8
       iterations     int32
+info user {results.user}

@@ -12,6 +12,7 @@ request
     iterations      int32
     salt            bytes   secret
     saltedPassword  bytes   secret
+info deletes {deletions: {name} {mechanism}} | sets {upsertions: {name} {mechanism}}
 
 response
   throttleTimeMs  int32   @throttle
@@ -19,3 +20,4 @@ response
     user          string  class name
     errorCode     int16   @error
     errorMessage  string  null  class text
+info user {results.user}

@@ -7,6 +7,7 @@ request
     topicName         string  entity topicName  class name  @topic
     partitions        []
       partitionIndex  int32   @partition
+info {topics}
 
 response
   errorCode                    int16       @error
@@ -38,3 +39,4 @@ response
       name                     string      key  class name
       host                     string      class name
       port                     uint16
+info {topics @highWatermark} | leader {topics.partitions.leaderId} epoch {topics.partitions.leaderEpoch}

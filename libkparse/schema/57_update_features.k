@@ -10,6 +10,7 @@ request
     upgradeType      int8    1+  default 1
     allowDowngrade   bool    0
   validateOnly       bool    1+
+info {featureUpdates: {feature} to level {maxVersionLevel}} | {validateOnly validate only/}
 
 response
   throttleTimeMs  int32        @throttle
@@ -19,3 +20,4 @@ response
     feature       string       key  class word
     errorCode     int16        @error
     errorMessage  string       null  class text
+info {results.feature}

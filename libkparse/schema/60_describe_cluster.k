@@ -6,6 +6,7 @@ request
   includeClusterAuthorizedOperations  bool
   endpointType                        int8  1+  default 1
   includeFencedBrokers                bool  2+
+info {endpointType}
 
 response
   throttleTimeMs               int32       @throttle
@@ -21,3 +22,5 @@ response
     rack                       string      null  default null  class name
     isFenced                   bool    2+
   clusterAuthorizedOperations  int32       default -2147483648
+info cluster {clusterId} | controller {controllerId} | {brokers count broker}
+rows brokers.host brokers.port

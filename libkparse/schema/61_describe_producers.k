@@ -6,6 +6,7 @@ request
   topics              []
     name              string   entity topicName  key  class name  @topic
     partitionIndexes  []int32  @partition
+info {topics}
 
 response
   throttleTimeMs               int32   @throttle
@@ -22,3 +23,4 @@ response
         lastTimestamp          int64   default -1
         coordinatorEpoch       int32
         currentTxnStartOffset  int64   default -1
+info {topics} | producer {topics.partitions.activeProducers.producerId}

@@ -4,6 +4,7 @@ api 65 DescribeTransactions  0  flexible 0+  listeners broker
 
 request
   transactionalIds  []string  entity transactionalId  class name  @transactionalId
+info transaction {transactionalIds}
 
 response
   throttleTimeMs            int32    @throttle
@@ -18,3 +19,4 @@ response
     topics                  []
       topic                 string   entity topicName  key  class name  @topic
       partitions            []int32  @partition
+info {transactionStates: {transactionalId} {transactionState}}

@@ -7,6 +7,7 @@ request
   producerIdFilters       []int64       entity producerId  @producerId
   durationFilter          int64     1+  default -1
   transactionalIdPattern  string    2+  null  default null  class name
+info state {stateFilters} | producer {producerIdFilters} | matching {transactionalIdPattern}
 
 response
   throttleTimeMs       int32     @throttle
@@ -16,3 +17,4 @@ response
     transactionalId    string    entity transactionalId  class name  @transactionalId
     producerId         int64     entity producerId  @producerId
     transactionState   string    class word
+info {transactionStates or no transactions: {transactionalId} {transactionState}}

@@ -15,6 +15,8 @@ request
   topicPartitions       []            null  default null
     topicId             uuid          @topicId
     partitions          []int32       @partition
+info epoch {memberEpoch} | member {memberId} | instance {instanceId}
+info subscribes to {subscribedTopicNames,subscribedTopicRegex} | owns {topicPartitions or nothing}
 
 alternative 0 flexible in 3.5.0 .. 3.6.2
   groupId               string    class name  @group
@@ -48,6 +50,7 @@ response
     topicPartitions    []
       topicId          uuid     @topicId
       partitions       []int32  @partition
+info epoch {memberEpoch} | member {memberId} | assigned {assignment.topicPartitions or nothing}
 
 alternative 0 flexible in 3.5.0 .. 3.6.2
   throttleTimeMs             int32    @throttle

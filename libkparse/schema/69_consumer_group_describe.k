@@ -5,6 +5,7 @@ api 69 ConsumerGroupDescribe  0-1  flexible 0+  listeners broker
 request
   groupIds                     []string  entity groupId  class name  @group
   includeAuthorizedOperations  bool
+info none
 
 response
   throttleTimeMs            int32         @throttle
@@ -37,6 +38,7 @@ response
           partitions        []int32       @partition
       memberType            int8      1+  default -1  ignorable
     authorizedOperations    int32         default -2147483648
+info {groups.groupState} | {groups.members count member} | epoch {groups.groupEpoch}
 
 alternative 0 flexible in 3.7.0 .. 3.7.2
   throttleTimeMs            int32     @throttle

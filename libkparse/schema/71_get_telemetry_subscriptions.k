@@ -4,6 +4,7 @@ api 71 GetTelemetrySubscriptions  0  flexible 0+  listeners broker
 
 request
   clientInstanceId  uuid
+info instance {clientInstanceId}
 
 response
   throttleTimeMs            int32     @throttle
@@ -15,3 +16,4 @@ response
   telemetryMaxBytes         int32
   deltaTemporality          bool
   requestedMetrics          []string  class word
+info subscription {subscriptionId} | every {pushIntervalMs} ms | {requestedMetrics count metric}

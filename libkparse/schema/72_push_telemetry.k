@@ -8,7 +8,9 @@ request
   terminating       bool
   compressionType   int8
   metrics           bytes  zerocopy  class data
+info instance {clientInstanceId} | {terminating terminating/}
 
 response
   throttleTimeMs  int32  @throttle
   errorCode       int16  @error
+info none

@@ -4,6 +4,7 @@ api 74 ListConfigResources  0-1  flexible 0+  was ListClientMetricsResources  li
 
 request
   resourceTypes  []int8  1+
+info {resourceTypes}
 
 response
   throttleTimeMs   int32       @throttle
@@ -11,3 +12,4 @@ response
   configResources  []
     resourceName   string      class name
     resourceType   int8    1+  default 16  ignorable
+info {configResources: {resourceType} {resourceName}}

@@ -9,6 +9,7 @@ request
   cursor                  struct  null  default null
     topicName             string  entity topicName  class name  @topic
     partitionIndex        int32   @partition
+info {topics or all topics}
 
 response
   throttleTimeMs               int32    ignorable  @throttle
@@ -31,3 +32,5 @@ response
   nextCursor                   struct   null  default null
     topicName                  string   entity topicName  class name  @topic
     partitionIndex             int32    @partition
+info {topics}
+rows topics.partitions.leaderId

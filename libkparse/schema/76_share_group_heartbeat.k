@@ -8,6 +8,7 @@ request
   memberEpoch           int32     @generation
   rackId                string    null  default null  class name
   subscribedTopicNames  []string  null  default null  entity topicName  class name  @topic
+info epoch {memberEpoch} | member {memberId} | subscribes to {subscribedTopicNames}
 
 response
   throttleTimeMs       int32    @throttle
@@ -20,3 +21,4 @@ response
     topicPartitions    []
       topicId          uuid     @topicId
       partitions       []int32  @partition
+info epoch {memberEpoch} | member {memberId} | assigned {assignment.topicPartitions or nothing}

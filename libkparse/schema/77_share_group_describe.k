@@ -5,6 +5,7 @@ api 77 ShareGroupDescribe  0-1  flexible 0+  removed 0  listeners broker
 request
   groupIds                     []string  entity groupId  class name  @group
   includeAuthorizedOperations  bool
+info none
 
 response
   throttleTimeMs            int32     @throttle
@@ -29,3 +30,4 @@ response
           topicName         string    entity topicName  class name  @topic
           partitions        []int32   @partition
     authorizedOperations    int32     default -2147483648
+info {groups.groupState} | {groups.members count member} | epoch {groups.groupEpoch}

@@ -25,6 +25,8 @@ request
   forgottenTopicsData         []
     topicId                   uuid         @topicId
     partitions                []int32      @partition
+info member {memberId} | {topics}
+info acknowledges {topics.partitions.acknowledgementBatches: {firstOffset}-{lastOffset} {acknowledgeTypes}}
 
 response
   throttleTimeMs               int32        @throttle
@@ -52,3 +54,4 @@ response
     host                       string       class name  @host
     port                       int32        @port
     rack                       string       null  default null  class name
+info {responses} | acquired {responses.partitions.acquiredRecords: {firstOffset}-{lastOffset}}

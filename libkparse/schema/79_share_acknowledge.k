@@ -15,6 +15,8 @@ request
         firstOffset           int64
         lastOffset            int64
         acknowledgeTypes      []int8
+info member {memberId} | {topics}
+info acknowledges {topics.partitions.acknowledgementBatches: {firstOffset}-{lastOffset} {acknowledgeTypes}}
 
 response
   throttleTimeMs            int32       @throttle
@@ -35,3 +37,4 @@ response
     host                    string      class name  @host
     port                    int32       @port
     rack                    string      null  default null  class name
+info {responses}

@@ -12,8 +12,10 @@ request
     host            string      class name
     port            uint16
   ackWhenCommitted  bool    1+  default true
+info voter {voterId} | {listeners: {host}:{port}}
 
 response
   throttleTimeMs  int32   @throttle
   errorCode       int16   @error
   errorMessage    string  null  ignorable  class text
+info none

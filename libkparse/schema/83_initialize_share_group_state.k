@@ -10,6 +10,7 @@ request
       partition    int32   @partition
       stateEpoch   int32
       startOffset  int64
+info {topics @startOffset}
 
 response
   results           []
@@ -18,3 +19,4 @@ response
       partition     int32   @partition
       errorCode     int16   @error
       errorMessage  string  null  default null  class text
+info {results}

@@ -9,6 +9,7 @@ request
     partitions     []
       partition    int32   @partition
       leaderEpoch  int32
+info {topics}
 
 response
   results              []
@@ -24,3 +25,4 @@ response
         lastOffset     int64
         deliveryState  int8
         deliveryCount  int16
+info {results @startOffset}

@@ -17,6 +17,7 @@ request
         lastOffset           int64
         deliveryState        int8
         deliveryCount        int16
+info {topics @startOffset}
 
 response
   results           []
@@ -25,3 +26,4 @@ response
       partition     int32   @partition
       errorCode     int16   @error
       errorMessage  string  null  default null  class text
+info {results}

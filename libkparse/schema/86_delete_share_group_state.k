@@ -8,6 +8,7 @@ request
     topicId      uuid    @topicId
     partitions   []
       partition  int32   @partition
+info {topics}
 
 response
   results           []
@@ -16,3 +17,4 @@ response
       partition     int32   @partition
       errorCode     int16   @error
       errorMessage  string  null  default null  class text
+info {results}

@@ -9,6 +9,7 @@ request
     partitions     []
       partition    int32   @partition
       leaderEpoch  int32
+info {topics}
 
 response
   results                    []
@@ -21,6 +22,7 @@ response
       leaderEpoch            int32
       startOffset            int64
       deliveryCompleteCount  int32   1+  default -1  ignorable
+info {results @startOffset}
 
 alternative 0 flexible in 3.9.0-rc3 .. br-4.0
   results           []

@@ -60,6 +60,8 @@ request
     partition                    int32     @partition
     offset                       int64
   shutdownApplication            bool
+info epoch {memberEpoch} | member {memberId} | {shutdownApplication shuts down the application/}
+info owns {activeTasks or nothing: {subtopologyId} {partitions}}
 
 response
   throttleTimeMs               int32        @throttle
@@ -95,3 +97,6 @@ response
     standbyPartitions          []
       topic                    string       entity topicName  class name  @topic
       partitions               []int32      @partition
+info epoch {memberEpoch} | member {memberId} | {status.statusCode}
+info assigned {activeTasks or nothing: {subtopologyId} {partitions}}
+info standby {standbyTasks: {subtopologyId} {partitions}}

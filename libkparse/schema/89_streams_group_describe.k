@@ -6,6 +6,7 @@ request
   groupIds                     []string      entity groupId  class name  @group
   includeAuthorizedOperations  bool
   includeTopologyDescription   bool      1+
+info none
 
 response
   throttleTimeMs                 int32         @throttle
@@ -108,3 +109,4 @@ response
           successors             []string      class name
     topologyDescriptionStatus    int8      1+
     assignorName                 string    1+  null  default null  ignorable  class word
+info {groups.groupState} | {groups.members count member} | epoch {groups.groupEpoch}

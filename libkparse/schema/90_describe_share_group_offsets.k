@@ -8,6 +8,7 @@ request
     topics        []       null
       topicName   string   entity topicName  class name  @topic
       partitions  []int32  @partition
+info {groups.topics null all topics} | {groups.topics}
 
 response
   throttleTimeMs        int32       @throttle
@@ -25,3 +26,4 @@ response
         errorMessage    string      null  default null  class text
     errorCode           int16       @error
     errorMessage        string      null  default null  class text
+info {groups.topics @startOffset}

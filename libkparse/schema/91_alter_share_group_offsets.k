@@ -9,6 +9,7 @@ request
     partitions        []
       partitionIndex  int32   @partition
       startOffset     int64
+info {topics @startOffset}
 
 response
   throttleTimeMs      int32   @throttle
@@ -21,3 +22,4 @@ response
       partitionIndex  int32   @partition
       errorCode       int16   @error
       errorMessage    string  null  default null  class text
+info {responses}

@@ -6,6 +6,7 @@ request
   groupId      string  entity groupId  class name  @group
   topics       []
     topicName  string  entity topicName  class name  @topic
+info {topics}
 
 response
   throttleTimeMs  int32   @throttle
@@ -16,3 +17,4 @@ response
     topicId       uuid    @topicId
     errorCode     int16   @error
     errorMessage  string  null  default null  class text
+info {responses}

@@ -31,8 +31,10 @@ request
         sinkTopic      string    null  default null  entity topicName  class name  @topic
         stores         []string  class name
         successors     []string  class name
+info member {memberId} | topology epoch {topologyEpoch}
 
 response
   throttleTimeMs  int32   @throttle
   errorCode       int16   @error
   errorMessage    string  null  default null  class text
+info none

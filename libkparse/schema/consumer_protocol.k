@@ -5,6 +5,7 @@ data ConsumerProtocolAssignment  0-3
     topic             string   entity topicName  key  class name  @topic
     partitions        []int32  @partition
   userData            bytes    null  default null  zerocopy  class data
+info {assignedPartitions}
 
 data ConsumerProtocolSubscription  0-3
   topics           []string      class name  @topic
@@ -14,3 +15,4 @@ data ConsumerProtocolSubscription  0-3
     partitions     []int32       @partition
   generationId     int32     2+  default -1  ignorable  @generation
   rackId           string    3+  null  default null  ignorable  class name
+info {topics}

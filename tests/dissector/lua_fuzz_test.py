@@ -9,6 +9,7 @@ import gzip
 import json
 import os
 import random
+import re
 import subprocess
 
 import header_samples as samples
@@ -103,7 +104,7 @@ class Fuzz(LuaCase):
             (batch(1, gzip.compress(record)[:-4] + b"\x09\0\0\0"), "[Malformed]"),
             (batch(1, zeros), "[Not fully decoded]"),
             (batch(1, zeros[:-4] + b"\x08\0\0\0"), "[Not fully decoded]"),
-            (batch(1, gzip.compress(record_of(bytes(600000)))) * 2, "1 record [Not fully decoded]"),
+            (batch(1, gzip.compress(record_of(bytes(600000)))) * 2, "[Not fully decoded] · 1 record"),
             (batch(2, uvarint(2**32 - 1) + b"\0a"), "[Malformed]"),
             (batch(2, uvarint(1 + 64 * 20000) + b"\0a" + b"\xfe\1\0" * 20000), "[Not fully decoded]"),
             (batch(4, zstd(bytes(2 << 20))), "[Not fully decoded]"),
@@ -114,7 +115,7 @@ class Fuzz(LuaCase):
         capture = self.send_batches(one for one, _ in cases)
         for form in [], ["-P", "-O", "kparse"]:
             text = self.shark.read(capture, "-o", "kparse.max_uncompressed:1", *form)
-            found = [line.partition(" · t")[2].strip(" ·") for line in text.splitlines() if "Request (id" in line]
+            found = [(mark + rest).strip(" ·") for mark, rest in re.findall(r"Request \(id \d+\)(.*) · t \[0\](.*)", text)]
             self.assertEqual(found, [verdict for _, verdict in cases])
 
     def test_json_is_what_python_calls_so(self):

@@ -174,11 +174,11 @@ class Errors(PlacesCase):
     def test_info_names_only_what_failed(self):
         expected = f"{NOT_LEADER} (payments-1)", [f"payments-1: {NOT_LEADER}"]
         self.assertEqual(self.produced(orders=[0, 0], payments=[0, 6]), expected)
-        self.assertEqual(self.produced(orders=[0, 0]), ("orders", []))
+        self.assertEqual(self.produced(orders=[0, 0]), ("orders [0@0,1@0]", []))
         self.assertEqual(self.produced(orders=[999]), ("error 999 (orders-0)", ["orders-0: error 999"]))
         info, found = self.produced(payments=[6, 3, 7], stock=[6, 6, 6, 6])
         self.assertEqual(
-            info, f"{NOT_LEADER} (payments-0, stock-0 and 3 more), {UNKNOWN_TOPIC} (payments-1) and 1 more"
+            info, f"{NOT_LEADER} (payments-0, stock-0 and 3 more), {UNKNOWN_TOPIC} (payments-1) and 1 other error"
         )
         self.assertEqual(len(found), 7)
 
@@ -202,7 +202,7 @@ class Errors(PlacesCase):
         twice = {"topicId": TOPIC_ID, "partitions": [{"partitionIndex": 1, "errorCode": 6, "acknowledgeErrorCode": 6}]}
         self.assertIn(f"{NOT_LEADER} ({TOPIC_ID}-1)", self.errors("ShareFetch", 1, {"responses": [twice]})[0])
         of_group = {"topics": [{"name": "orders", "partitions": [{"partitionIndex": 0}]}], "errorCode": 16}
-        self.assertEqual(self.errors("OffsetFetch", 5, of_group), ("NOT_COORDINATOR · group g · orders", []))
+        self.assertEqual(self.errors("OffsetFetch", 5, of_group), ("NOT_COORDINATOR · group g · orders [0@0]", []))
 
 
 class HeaderFilters(LuaCase):

@@ -128,7 +128,7 @@ class Lua(LuaCase):
 
     def test_info_has_ids_without_a_name(self):
         capture = self.crafted(traffic.fetch([{"records": [{}]}], topic=traffic.TOPIC_ID))
-        self.assertIn(f" · {traffic.TOPIC_ID} · 1 record", self.shark.read(capture))
+        self.assertIn(f" · {traffic.TOPIC_ID} [0] · 1 record", self.shark.read(capture))
 
     def test_tls_on_any_port(self):
         source = ROOT / "tests/data/captures/tls/tls13-kp-chacha20-poly1305-sha256"

@@ -66,9 +66,9 @@ def test_errors_stay_with_their_partitions(c):
         return errors(c, "Produce", 9, {"responses": responses})
 
     equal(produced(orders=[0, 0], payments=[0, 6]), (f"{NOT_LEADER} (payments-1)", [f"payments-1: {NOT_LEADER}"]))
-    equal(produced(orders=[0, 0]), ("orders [0-1]", []))
+    equal(produced(orders=[0, 0]), ("orders [0@0,1@0]", []))
     equal(produced(orders=[999]), ("error 999 (orders-0)", ["orders-0: error 999"]))
-    equal(produced(**{"a\x1b[2J\nb": [0]})[0], "a?[2J?b [0]")
+    equal(produced(**{"a\x1b[2J\nb": [0]})[0], "a␛[2J\\nb [0@0]")
     info, found = produced(payments=[6], stock=[6, 6, 6, 6])
     equal((info, len(found)), (f"{NOT_LEADER} (payments-0, stock-0 and 3 more)", 5))
 
@@ -89,7 +89,7 @@ def test_errors_stay_with_their_partitions(c):
     contains(errors(c, "ShareFetch", 1, {"responses": twice})[0], f"{NOT_LEADER} ({TOPIC_ID}-1)")
     # This code follows the topics, but belongs to the group.
     of_group = {"topics": [{"name": "orders", "partitions": [{"partitionIndex": 0}]}], "errorCode": 16}
-    equal(errors(c, "OffsetFetch", 5, of_group), ("NOT_COORDINATOR · orders [0]", []))
+    equal(errors(c, "OffsetFetch", 5, of_group), ("NOT_COORDINATOR · orders [0@0]", []))
 
 
 def test_error_of_a_cut_partition_has_no_place(c):

@@ -16,7 +16,7 @@ target_include_directories(plugin_parsers_test PRIVATE ${PROJECT_SOURCE_DIR}/dis
 
 find_package(Python3 COMPONENTS Interpreter QUIET)
 if(TARGET kparse_command AND Python3_FOUND AND NOT KPARSE_SANITIZE)
-  foreach(test finding greeting lua lua_guesses lua_order lua_fields lua_records lua_fuzz lua_headers lua_links credentials fate)
+  foreach(test finding greeting lua lua_guesses lua_order lua_fields lua_records lua_fuzz lua_headers lua_links credentials fate info)
     add_test(NAME wireshark_${test} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/${test}_test.py)
   endforeach()
   add_test(NAME wireshark_finding_briefly COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/finding_test.py
@@ -25,7 +25,7 @@ if(TARGET kparse_command AND Python3_FOUND AND NOT KPARSE_SANITIZE)
     ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_LIST_DIR}/lua_fields_test.py -k one_field)
   set_tests_properties(wireshark_finding wireshark_finding_briefly
     wireshark_lua wireshark_lua_order wireshark_lua_fields wireshark_lua_records wireshark_lua_fuzz wireshark_lua_each_field
-    wireshark_lua_headers wireshark_lua_links wireshark_credentials wireshark_greeting wireshark_lua_guesses wireshark_fate
+    wireshark_lua_headers wireshark_lua_links wireshark_credentials wireshark_greeting wireshark_lua_guesses wireshark_fate wireshark_info
     PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900 ENVIRONMENT
     "KPARSE=$<TARGET_FILE:kparse_command>;KPARSE_PLUGIN=$<$<TARGET_EXISTS:kparse_plugin>:${PROJECT_BINARY_DIR}/plugins/kparse.so>")
 endif()

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # Decodes, encodes and prints one message or record set.
-foreach(name schema decode encode compress records headers dump)
+foreach(name schema decode encode compress records headers dump info)
   kparse_unit(${name} protocol/${name} kparse kparse_protocol)
 endforeach()
 
@@ -20,7 +20,8 @@ set_source_files_properties(src/protocol/compress/gzip_zlib.cpp src/protocol/hea
 set(gen ${CMAKE_CURRENT_SOURCE_DIR}/gen)
 set(kschema_sources
   ${gen}/command.cpp ${gen}/parse.cpp ${gen}/parse_lists.cpp ${gen}/check.cpp ${gen}/emit.cpp ${gen}/print.cpp
-  ${gen}/classes.cpp ${gen}/text.cpp ${gen}/lua.cpp ${gen}/lua_rows.cpp)
+  ${gen}/classes.cpp ${gen}/text.cpp ${gen}/lua.cpp ${gen}/lua_rows.cpp ${gen}/info.cpp ${gen}/emit_info.cpp
+  ${gen}/short_names.cpp)
 add_library(kschema_core STATIC ${kschema_sources})
 target_include_directories(kschema_core PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})  # the tests see it as "gen/file.h"
 if(PROJECT_IS_TOP_LEVEL)
@@ -76,13 +77,14 @@ file(GLOB k_files CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/schema/*.k)
 # kschema leaves files alone that already say so: a changed comment in a .k file compiles nothing again.
 add_custom_command(
   OUTPUT ${generated}/schema_tables.cpp ${generated}/protocol/schema/rows.h ${generated}/include/kparse/node.h
-         ${generated}/include/kparse/api_key.h
+         ${generated}/include/kparse/api_key.h ${generated}/info_tables.cpp
   COMMAND ${kschema} compile ${CMAKE_CURRENT_SOURCE_DIR}/schema ${generated}
   DEPENDS ${kschema} ${k_files}
   COMMENT "Compiling the schema"
   VERBATIM)
 configure_file(package/version.h.in ${generated}/include/kparse/version.h @ONLY)
 target_sources(kparse_schema PRIVATE ${generated}/schema_tables.cpp)
+target_sources(kparse_info PRIVATE ${generated}/info_tables.cpp)
 # The table of fields is one long constant; optimising it costs time and gains nothing.
 set_source_files_properties(${generated}/schema_tables.cpp PROPERTIES COMPILE_OPTIONS "-O0;-U_FORTIFY_SOURCE")
 install(FILES ${generated}/include/kparse/node.h ${generated}/include/kparse/api_key.h ${generated}/include/kparse/version.h

@@ -19,6 +19,7 @@ void DetailTracker::clear() noexcept {
 void DetailTracker::begin_request(const ConversationInfo& connection, const Request& request) {
   constexpr std::size_t max_changes = 64;
   clear();
+  if (info_ != nullptr) details_.info = info_->describe(connection, request);
   std::vector<ClientId>& ids = client_ids_[connection];
   const std::string_view id = kept_name(request.client_id);
   if (!ids.empty() && ids.back().id == id) return;
@@ -28,6 +29,7 @@ void DetailTracker::begin_request(const ConversationInfo& connection, const Requ
 
 void DetailTracker::begin_response(const ConversationInfo& connection, const Response& response) {
   clear();
+  if (info_ != nullptr) details_.info = info_->describe(connection, response);
   const std::vector<ClientId>* const ids = response.matched ? client_ids_.find(connection) : nullptr;
   if (ids == nullptr) return;
   const auto later = std::ranges::upper_bound(*ids, response.serial, {}, &ClientId::first_serial);

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "analysis/frames/frame_info.h"
 #include "kparse/cluster.h"
 #include "kparse/events.h"
 #include "stream/frame/connection_map.h"
@@ -26,6 +27,7 @@ struct FetchPosition {
 /// Of the current message.
 struct FrameDetails {
   std::string_view request_client_id;  ///< Of a response.
+  std::string_view info;               ///< See FrameInfo. Each item follows " · ".
   bool name_inferred = false;          ///< One of its topic ids has a name that no message stated.
 
   /// The first partitions that a Fetch request names, or else those of its session. For a response, the first that is
@@ -55,7 +57,8 @@ struct FrameDetails {
 /// It must get each event before the listing does, and also those that a filter hides from the listing.
 class DetailTracker final : public Observer {
  public:
-  explicit DetailTracker(const Cluster& cluster) noexcept : cluster_(cluster) {}
+  /// `info` may be null, and must otherwise outlive this object.
+  DetailTracker(const Cluster& cluster, FrameInfo* info) noexcept : cluster_(cluster), info_(info) {}
 
   [[nodiscard]] const FrameDetails& details() const noexcept { return details_; }
 
@@ -65,7 +68,10 @@ class DetailTracker final : public Observer {
   void on_partition(const PartitionSeen& seen) override { check_name(seen.topic); }
   void on_fetch_asked(const FetchAsked& fetch) override;
   void on_partition_fetched(const PartitionFetched& fetched) override;
-  void on_close(const ConversationInfo& connection, Stamp /*at*/) override { client_ids_.erase(connection); }
+  void on_close(const ConversationInfo& connection, Stamp /*at*/) override {
+    client_ids_.erase(connection);
+    if (info_ != nullptr) info_->close(connection);
+  }
 
  private:
   /// A proxy may send the requests of several clients over one connection.
@@ -79,6 +85,7 @@ class DetailTracker final : public Observer {
   void set(FetchPosition& position, const FetchTarget& target);
 
   const Cluster& cluster_;
+  FrameInfo* info_;
   ConnectionMap<std::vector<ClientId>> client_ids_;
   std::set<std::array<std::uint8_t, 16>> inferred_ids_;  ///< Those of ClusterState::inferred.
   FrameDetails details_;

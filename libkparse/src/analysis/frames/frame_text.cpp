@@ -151,11 +151,21 @@ class FrameText final : public FrameRows {
       line_.add(fmt::format("high watermark {}", p.high_watermark));
     }
   }
-  void content(const FrameSummary& s) {
+  void topics(const FrameSummary& s) {
     for (std::size_t i = 0; i < s.topic_count(); ++i)
       line_.add(paint_(Style::cyan, printable(s.topic(i))), i == 0 ? "  " : ",");
     if (s.more_topics()) line_.add("…", ",");
     if (s.partitions() > 1) line_.add(fmt::format("{} partitions", s.partitions()));
+  }
+  void content(const FrameSummary& s) {
+    constexpr std::string_view separator = " · ";
+    if (s.details().info.empty() || !s.errors().empty()) topics(s);
+    for (std::string_view rest = s.details().info; !rest.empty();) {
+      rest.remove_prefix(separator.size());
+      const std::string_view item = rest.substr(0, rest.find(separator));
+      rest.remove_prefix(item.size());
+      item.size() <= line_.room() ? line_.add(printable(item)) : line_.add_words(printable(item), Style::plain);
+    }
     if (s.records() > 0) line_.add(fmt::format("{} record{}", s.records(), s.records() == 1 ? "" : "s"));
   }
   void tail(const FrameSummary& s, const Error& e) {

@@ -103,7 +103,8 @@ Status list_frames(ListingInput& input, const ListingSetup& setup, MessageSelect
                     : setup.format == Format::csv    ? make_frame_csv
                                                      : make_frame_text;
   const std::unique_ptr<FrameRows> rows = make(setup, out);
-  DetailTracker details(*pipeline.cluster);
+  FrameInfo info(*pipeline.cluster, setup.show_secrets);
+  DetailTracker details(*pipeline.cluster, make == make_frame_text ? &info : nullptr);
   Frames frames(*rows, details.details(), selection);
   const auto read = [&](model::ObserverSet& events, const std::function<void()>& flush) {
     events.add(details, model::Stage::caller);
