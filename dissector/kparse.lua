@@ -603,6 +603,7 @@ function body.read(message, tree, version)
   local all = layouts.of(message.api, message.is_request, version)
   if #all == 0 then fail("Version " .. version .. " is not known here", "unknown", "unsupported_api_version") end
   message.hides = message.redacts and kind.secrets
+  take(message, 0, "Client ID") -- The snapshot length may have cut it.
   read_header_tags(message, tree, version)
   local layout, start = choose_layout(message, all), message.at
   if message.hides then
@@ -640,7 +641,14 @@ local pairing = require("pairing")
 local schema = require("schema")
 local unmatched = require("unmatched")
 local int16, int32 = bytes.int16, bytes.int32
-local boundaries = {}
+local byte, find = string.byte, string.find
+-- A message begins with its size, which is less than 256 MiB. START is how many bytes may_begin() looks at.
+local LARGEST_FIRST_BYTE, FIRST_BYTES, START = 15, {}, 24
+for first = 0, LARGEST_FIRST_BYTE do FIRST_BYTES[string.char(first)] = true end
+local boundaries = { LARGEST_FIRST_BYTE = LARGEST_FIRST_BYTE }
+local PADDING = "^" .. ("\0"):rep(START)
+-- The methods of a Tvb. Looking one up takes as long as calling it.
+local tvb_len, tvb_raw
 
 local LARGEST_REQUEST, LARGEST_RESPONSE = 104857600, 268435456
 local PRODUCE, CONTROLLED_SHUTDOWN, API_VERSIONS = 0, 7, 18
@@ -730,10 +738,23 @@ function boundaries.is_first_request(data)
   return int16(data, 4) == API_VERSIONS or int32(data, 8) == 0 or int32(data, 8) == 1
 end
 
+-- A quick test for other traffic. An API key and its version begin with a zero, after the size or without it, and so
+-- does the throttle time of a response. Only padding has no other bytes.
+function boundaries.may_begin(data, at)
+  local first, _, third, _, fifth, _, seventh, _, ninth, tenth = byte(data, at + 1, at + 10)
+  if first > LARGEST_FIRST_BYTE then return false end
+  if not (fifth == 0 and seventh == 0 or first == 0 and third == 0 or ninth == 0 and tenth == 0) then return false end
+  return not find(data, PADDING, at + 1)
+end
+
 -- The heuristic for traffic that is not known to be Kafka. Returns "client" or "server" for the sender, or nil.
 function boundaries.sender_of(tvb)
-  if tvb:len() < 14 or tvb:raw(0, 1):byte() > 15 then return nil end
-  local data = tvb:raw()
+  if not tvb_len then tvb_len, tvb_raw = tvb.len, tvb.raw end
+  local size = tvb_len(tvb)
+  -- A string of one byte needs no memory.
+  if size < 14 or not FIRST_BYTES[tvb_raw(tvb, 0, 1)] then return nil end
+  if not boundaries.may_begin(tvb_raw(tvb, 0, size < START and size or START), 0) then return nil end
+  local data = tvb_raw(tvb)
   if boundaries.is_fetch_response(data) then return "server" end
   return (boundaries.is_request(data, 0, false) or is_request_without_size(data)) and "client" or nil
 end
@@ -1120,9 +1141,11 @@ function modules.connections()
 --
 -- A connection has two `sides`, the client's under the key true. It `has_start` if its SYN was captured, and
 -- remembers the `client_id` and `last_request_id` of its latest request. A side has the `first` packet that was
--- dissected, the `rest` of its bytes that waits for more, and is `in_step` after a message.
+-- dissected, the `rest` of its bytes that waits for more, and is `in_step` after a message. It `is_followed` while
+-- reassembly.lua can read its segments, and has the `highest_id` of its messages.
 local boundaries = require("boundaries")
 local greetings = require("greetings")
+local hosts = require("hosts")
 local pairing = require("pairing")
 local ports = require("ports")
 local connections = {}
@@ -1130,8 +1153,11 @@ local connections = {}
 -- `servers` has the packet that first showed each broker, and `used_ports` the broker's port of each connection.
 local by_key, servers, used_ports, other_protocols
 
+-- `connections.has_any` says whether a broker has been seen.
 function connections.reset()
+  connections.has_any = false
   by_key, servers, used_ports, other_protocols = {}, {}, {}, {}
+  hosts.reset()
 end
 
 -- Reading a member of `pinfo` is slow, so the other functions take this copy. Its `pair` is both ports as one number.
@@ -1148,8 +1174,8 @@ end
 
 local function endpoints(packet)
   if not packet.source then
-    packet.source = ("%s %d"):format(tostring(packet.pinfo.src), packet.src_port)
-    packet.destination = ("%s %d"):format(tostring(packet.pinfo.dst), packet.dst_port)
+    local from, to = hosts.of(packet)
+    packet.source, packet.destination = ("%d %d"):format(from, packet.src_port), ("%d %d"):format(to, packet.dst_port)
   end
   return packet.source, packet.destination
 end
@@ -1161,7 +1187,7 @@ end
 
 -- Whether a packet may belong to a broker that was seen before. This spares other traffic the cost of its addresses.
 function connections.has_used_port(pinfo)
-  return next(used_ports) and (used_ports[pinfo.src_port] or used_ports[pinfo.dst_port])
+  return used_ports[pinfo.src_port] or used_ports[pinfo.dst_port]
 end
 
 -- Whether one end is a broker that was seen before.
@@ -1214,7 +1240,7 @@ function connections.learn_server(packet, sender)
   local source, destination = endpoints(packet)
   local server = sender == "server" and source or destination
   local port = sender == "server" and packet.src_port or packet.dst_port
-  servers[server], used_ports[port] = servers[server] or packet.number, true
+  servers[server], used_ports[port], connections.has_any = servers[server] or packet.number, true, true
   return port
 end
 
@@ -1242,11 +1268,12 @@ function connections.sender_of(packet, data)
     and packet.pinfo.match_uint == packet.dst_port and not boundaries.is_fetch_response(data))
   local connection = { key = there, sides = {}, losses = 0, server = from_client and destination or source,
     client_host = (from_client and source or destination):match("^%S*") }
+  connection.hosts = connection.client_host .. " " .. connection.server:match("^%S*")
   pairing.clear(connection)
   for _, is_client in ipairs({ true, false }) do
     connection.sides[is_client] = { connection = connection, is_client = is_client }
   end
-  used_ports[from_client and packet.dst_port or packet.src_port] = true
+  used_ports[from_client and packet.dst_port or packet.src_port], connections.has_any = true, true
   by_key[from_client and there or back] = connection
   return connection.sides[from_client]
 end
@@ -2017,7 +2044,7 @@ function directions.reset()
 end
 
 local function detach(direction)
-  if direction and direction.side then direction.side.uses_chunks = false end
+  if direction and direction.side then direction.side.uses_chunks, direction.side.is_followed = false, false end
 end
 
 -- Forgets the connections between the packet's ports. Returns the side of one that is Kafka, or nil.
@@ -2991,6 +3018,7 @@ local LARGEST_ID_STEP, HEADER_SIZE = 4096, 15
 -- Clients count from 0 or 1, and Java's keep the last ids for SASL.
 local FIRST_IDS, SASL_IDS = 16777216, 2147483640
 local MOST_UNDECODED, SECONDS_TO_CLOSE = 3, 1
+guesses.LARGEST_ID_STEP, guesses.SASL_IDS = LARGEST_ID_STEP, SASL_IDS
 
 local function set_withdrawn(steps, is_withdrawn)
   for _, step in ipairs(steps) do step.is_withdrawn = is_withdrawn end
@@ -3572,9 +3600,10 @@ local function increase(node, name, count)
   return child
 end
 
--- The records of a snapshot are neither produced nor fetched, and those without a request have no topic.
+-- The records of a snapshot are neither produced nor fetched, and those without a request have no topic. A message
+-- that is read only to learn from it has no tally.
 function header_statistics.covers(message)
-  return header_statistics.is_open and message.api and message.api.name ~= "FetchSnapshot"
+  return header_statistics.is_open and message.tally and message.api and message.api.name ~= "FetchSnapshot"
 end
 
 function header_statistics.count_record(message, batch, record)
@@ -3747,6 +3776,51 @@ function header_values.of_float(data)
 end
 
 return header_values
+end
+
+function modules.hosts()
+-- Gives each network address a number. Its text cannot serve as a key: tostring() returns the resolved name, which may
+-- change at any packet, and which several addresses may share. Addresses can only be compared, so they are in a treap.
+local hosts = {}
+
+-- `latest` has the nodes of the last packet between each pair of ports.
+local root, count, latest
+
+function hosts.reset()
+  root, count, latest = nil, 0, {}
+end
+
+-- Returns the new root of this subtree, and the node of the address.
+local function insert(node, address)
+  if not node then
+    count = count + 1
+    node = { address = address, number = count, priority = math.random() }
+    return node, node
+  end
+  if address == node.address then return node, node end
+  local is_less = address < node.address
+  local child, found = insert(node[is_less], address)
+  node[is_less] = child
+  if child.priority <= node.priority then return node, found end
+  node[is_less], child[not is_less] = child[not is_less], node
+  return child, found
+end
+
+local function node_of(address, likely)
+  if likely and likely.address == address then return likely end
+  root, likely = insert(root, address)
+  return likely
+end
+
+-- Returns the numbers of a packet's source and destination.
+function hosts.of(packet)
+  local nodes = latest[packet.pair] or {}
+  latest[packet.pair] = nodes
+  nodes[1], nodes[2] = node_of(packet.pinfo.src, nodes[1]), node_of(packet.pinfo.dst, nodes[2])
+  return nodes[1].number, nodes[2].number
+end
+
+return hosts
 end
 
 function modules.info()
@@ -5465,17 +5539,20 @@ local LATE_START = "The earlier bytes of this Kafka connection are not decoded, 
   .. "Add port %d to kparse.tcp.port"
 local UNCHECKED = "Kafka records may be missing without a warning, because the sequence numbers of fragmented "
   .. "or encrypted IP packets cannot be read here. Check tcp.analysis.flags"
+local TLS_UNASSEMBLED = "Kafka records may be missing, because TLS needs TCP's reassembly: turn on "
+  .. "tcp.desegment_tcp_streams, and turn off tcp.check_checksum"
 local BUILTIN = "This port is decoded by Wireshark's built-in Kafka dissector, which misreads current clients. "
   .. 'Use Decode As "%s", or -d %s.port==%d,kparse'
 local EXPORTED = "This exported PDU names Wireshark's built-in Kafka dissector. For kparse, open the original capture"
 -- `warnings` is by packet number.
-local warnings, tcp_reorders, late_start
+local warnings, tcp_reorders, tcp_reassembles, late_start
 
 -- Afterwards, `losses.is_on` says whether losses are reported.
 function losses.reset()
   warnings, late_start = {}, {}
   losses.is_on = settings.loss_warnings and not settings.give_way
   tcp_reorders = get_preference("tcp.reassemble_out_of_order")
+  tcp_reassembles = get_preference("tcp.desegment_tcp_streams") and not get_preference("tcp.check_checksum")
 end
 
 -- The broker on this port was recognised only in this packet.
@@ -5528,6 +5605,10 @@ local function segment_warning(frame, packet, segment, outcome)
   local direction = segment.direction
   if late_start.number == packet.number and (segment.was_ignored or direction.unread > 0) then
     return fixed("bytesLost", LATE_START:format(late_start.port))
+  end
+  local is_decrypted = outcome and not (direction.has_messages or outcome.at)
+  if is_decrypted and not tcp_reassembles and outcome.side.first == packet.number then
+    return fixed("bytesLost", TLS_UNASSEMBLED)
   end
   local taken = not outcome and taken_warning(frame, packet, segment)
   local is_skipped = segment.is_late and not (direction.has_messages or outcome or tcp_reorders)
@@ -5705,6 +5786,8 @@ local is_ready = false
 local accepted_data, accepted_packet
 -- What call_as_kparse() has proto do.
 local task, own_dissector
+-- Whether the heuristic has found no Kafka in this packet.
+local was_declined
 
 -- A protocol has only one dissector in Lua.
 local learned_proto = Proto.new("kparse_port", "Kafka (kparse) on a detected port")
@@ -5748,10 +5831,11 @@ end
 -- Returns the bytes and the packet if they are Kafka.
 local function recognise(tvb, pinfo, is_tls)
   if not settings.heuristic or settings.give_way then return nil end
-  local packet = connections.has_used_port(pinfo) and connections.packet_of(pinfo)
+  local packet = connections.has_any and connections.has_used_port(pinfo) and connections.packet_of(pinfo)
   local is_known = packet and tvb:len() > 0 and connections.is_known(packet)
   local sender = not is_known and boundaries.sender_of(tvb)
-  if not (is_known or sender) then return nil end
+  was_declined = not (is_known or sender)
+  if was_declined then return nil end
   packet = packet or connections.packet_of(pinfo)
   if not is_known and packet.visited and not stream.was_dissected(packet.number) then return nil end
   local data = tvb:raw()
@@ -5770,7 +5854,7 @@ local function heuristic(tvb, pinfo, tree, is_tls)
   if data then dissect(tvb, data, packet, tree) end
   return data ~= nil
 end
-proto:register_heuristic("tcp", function(tvb, pinfo, tree) return heuristic(tvb, pinfo, tree, false) end)
+proto:register_heuristic("tcp", heuristic)
 proto:register_heuristic("tls", function(tvb, pinfo, tree) return heuristic(tvb, pinfo, tree, true) end)
 ports.offer_for_decode_as(proto)
 
@@ -5795,7 +5879,8 @@ local function call_as_kparse(frame, pinfo, root, run)
 end
 
 function losses_proto.dissector(frame, pinfo, root)
-  if is_ready then postdissector.run(frame, pinfo, root) end
+  if is_ready then postdissector.run(frame, pinfo, root, was_declined) end
+  was_declined = false
   return 0
 end
 
@@ -6180,6 +6265,54 @@ function message_secrets.without(text, words)
 end
 
 return message_secrets
+end
+
+function modules.nat_copies()
+-- Finds the connections that were captured under several addresses, before and after NAT, as the plugin's nat_copies.h
+-- does. Each of them has the list of all these `copies`.
+local nat_copies = {}
+
+local MOST_RECENT, MOST_COPIES, COMPARED_BYTES = 8192, 8, 64
+-- Two generations of connections, by what NAT leaves of a segment.
+local newer, older, count
+
+function nat_copies.reset()
+  newer, older, count = {}, {}, 0
+end
+
+local function join(original, copy)
+  local copies, others = original.copies or { original }, copy.copies or { copy }
+  if copies == others or #copies + #others > MOST_COPIES then return end
+  for _, other in ipairs(others) do copies[#copies + 1], other.copies = other, copies end
+  original.copies = copies
+end
+
+-- For the first pass, and a segment of this Kafka connection.
+function nat_copies.add(connection, frame, segment)
+  local size = math.min(segment.stop - segment.at, COMPARED_BYTES)
+  if size <= 0 then return end
+  local key = Struct.pack("I4I4I4", segment.seq, segment.ack or 0, segment.size) .. frame:raw(segment.stop - size, size)
+  local before = newer[key] or older[key]
+  if before then return before.hosts ~= connection.hosts and join(before, connection) end
+  if count == MOST_RECENT then newer, older, count = {}, newer, 0 end
+  newer[key], count = connection, count + 1
+end
+
+-- Notes that a statistic has received a message, unless it has counted the copy in another connection. Returns whether
+-- the message counts. Each statistic has its own table `counted`, because its filter may select either copy.
+function nat_copies.counts(counted, connection, message)
+  local own = counted[connection] or {}
+  counted[connection] = own
+  -- Some clients repeat correlation ids, so a connection may have the same message several times.
+  if own[message] then return true end
+  for _, copy in ipairs(connection.copies or {}) do
+    if counted[copy] and counted[copy][message] then return false end
+  end
+  own[message] = true
+  return true
+end
+
+return nat_copies
 end
 
 function modules.native_codecs()
@@ -6599,6 +6732,7 @@ end
 function modules.postdissector()
 -- Runs after each packet, because TCP does not call a dissector for the segments that it drops, holds back or gives to
 -- another. It passes them to reassembly.lua and losses.lua, and soon ignores connections that are not Kafka.
+local boundaries = require("boundaries")
 local connections = require("connections")
 local losses = require("losses")
 local notices = require("notices")
@@ -6612,7 +6746,9 @@ local postdissector = {}
 local TCP_PORTS = 2
 -- How many packets of a direction are examined for Kafka. Without a SYN, the first ones may lie within a large message.
 local FIRST_PACKETS, FIRST_PACKETS_WITHOUT_SYN = 16, 128
--- Both are by pair of ports. A pair with a message or a warning is `needed`, and is never ignored.
+-- Both are by pair of ports. A pair with a message or a warning is `needed`, and is never ignored. An ignored
+-- pair is `true`, or WATCHED while a message may still begin in a segment that the heuristic does not get.
+local WATCHED = {}
 local ignored, needed = {}, {}
 local proto, call_as_kparse, last_number
 
@@ -6639,14 +6775,14 @@ end
 -- A connection that begins with other bytes may be a tunnel. The heuristic still finds Kafka in it.
 local function has_been_examined(segment)
   local direction, first_byte = segment.direction, segment.data and segment.data:byte()
-  if segment.position == direction.syn and first_byte and first_byte > segments.LARGEST_FIRST_BYTE then return true end
-  if not losses.is_on then return true end
+  local begins_otherwise = segment.position == direction.syn and (first_byte or 0) > boundaries.LARGEST_FIRST_BYTE
+  if begins_otherwise or not losses.is_on then return true end
   -- Without its requests, a broker is recognised only by a response with records, which can come at any time.
-  if direction.back.packets == 0 then return false end
+  if direction.back.packets == 0 then return direction.packets >= FIRST_PACKETS and WATCHED end
   return direction.packets >= (direction.syn and FIRST_PACKETS or FIRST_PACKETS_WITHOUT_SYN)
 end
 
--- Returns whether the packet has a warning, and whether later packets between its ports can be ignored.
+-- Returns whether the packet has a warning, and how later packets between its ports can be ignored.
 local function examine(frame, packet, root, outcome, was_ignored)
   local segment, side = segments.find(frame, packet.src_port, packet.dst_port), nil
   if segment == false then return false, false end
@@ -6659,11 +6795,11 @@ local function examine(frame, packet, root, outcome, was_ignored)
     end
     segment.was_ignored = was_ignored
   else
-    segment, side = nil, reassembly.leave_to_tcp(packet, outcome)
+    segment, side = nil, reassembly.leave_to_tcp(packet, outcome, frame, root)
   end
   local has_warning = losses.check_tcp(frame, packet, segment, outcome, side)
-  if segment and (segment.direction.side or not has_been_examined(segment)) then return has_warning, false end
-  return has_warning, not (losses.builtin_port(packet) or connections.side_of(packet))
+  local is_other = not segment or not segment.direction.side and has_been_examined(segment)
+  return has_warning, is_other and not (losses.builtin_port(packet) or connections.side_of(packet)) and is_other
 end
 
 local function first_pass(frame, packet, root, outcome)
@@ -6677,14 +6813,22 @@ local function first_pass(frame, packet, root, outcome)
   if has_warning or outcome or reassembly.has_chunks(packet.number) then
     needed[there], needed[back], ignored[there], ignored[back] = true, true, nil, nil
   elseif is_other then
-    ignored[there], ignored[back] = true, true
+    ignored[there], ignored[back] = is_other, is_other
     reassembly.leave_to_tcp(packet)
   end
 end
 
-function postdissector.run(frame, pinfo, root)
+local function may_begin_message(frame, from, to)
+  local segment = not segments.has_no_message(frame, from, to) and segments.find(frame, from, to)
+  local payload = segment and segments.possible_message(frame, segment)
+  return payload and boundaries.sender_of(payload)
+end
+
+-- `was_declined` says that the heuristic has seen this packet.
+function postdissector.run(frame, pinfo, root, was_declined)
   local outcome, from, to = stream.outcome, pinfo.src_port, pinfo.dst_port
-  if not outcome and ignored[from * 65536 + to] then return end
+  local state = not outcome and ignored[from * 65536 + to]
+  if state and (state ~= WATCHED or was_declined or not may_begin_message(frame, from, to)) then return end
   local packet = connections.packet_of(pinfo, from, to)
   stream.outcome = nil
   if packet.visited then
@@ -6711,6 +6855,7 @@ local boundaries = require("boundaries")
 local connections = require("connections")
 local directions = require("directions")
 local guesses = require("guesses")
+local nat_copies = require("nat_copies")
 local ports = require("ports")
 local runs = require("runs")
 local segments = require("segments")
@@ -6733,6 +6878,7 @@ function reassembly.reset(decode)
   tcp_passes_duplicates =
     not (get_preference("tcp.analyze_sequence_numbers") and get_preference("tcp.no_subdissector_on_error"))
   directions.reset()
+  nat_copies.reset()
 end
 
 local function add_gap(segment, direction, gap)
@@ -6778,9 +6924,19 @@ function reassembly.forget(number)
   chunks[number], incomplete[number] = nil, nil
 end
 
+local function keep_chunk(packet, chunk)
+  chunks[packet.number] = chunks[packet.number] or {}
+  table.insert(chunks[packet.number], chunk)
+end
+
 -- For a packet whose segment cannot be followed. Returns a side of its Kafka connection, or nil.
-function reassembly.leave_to_tcp(packet, outcome)
+function reassembly.leave_to_tcp(packet, outcome, frame, root)
   local side = directions.forget(packet)
+  for _, call in ipairs(outcome and outcome.postponed or NOTHING) do
+    local chunk = { data = call.data, missing = 0, steps = {} }
+    dissect_chunk(frame, chunk, packet, root, { side = call.side, outcome = stream.new_outcome() })
+    keep_chunk(packet, chunk)
+  end
   if outcome then mark_incomplete(outcome.side, packet.number, outcome.rest) end
   return outcome and outcome.side or side
 end
@@ -6801,11 +6957,6 @@ local function add_other(frame, packet, segment, outcome)
   end
   segment.is_late, direction.is_decoded = segment.is_late and run ~= nil, direction.is_decoded or outcome ~= nil
   add_gap(segment, direction, gap)
-end
-
-local function keep_chunk(packet, chunk)
-  chunks[packet.number] = chunks[packet.number] or {}
-  table.insert(chunks[packet.number], chunk)
 end
 
 local function lacks_requests(direction)
@@ -6868,14 +7019,15 @@ end
 local function add_plain(frame, packet, root, segment, outcome, must_decode)
   local direction = segment.direction
   local list, stop = direction.runs, segment.position + segment.size
-  direction.is_decoded = true
+  direction.is_decoded, direction.side.is_followed = true, true
   if outcome and (#list == 0 or stop >= list[#list].next) then
-    direction.tcp_from = stop - (outcome.rest and #outcome.rest or 0)
+    direction.tcp_from = stop - (outcome.tcp_waits and outcome.rest and #outcome.rest or 0)
   end
   if not must_decode and is_decoded_in_order(segment, outcome) then
     local data = (#list == 0 or list[#list].head) and segments.payload(frame, segment)
     local run = runs.add_decoded(list, segment.position, data, segment.size, outcome)
     if outcome[1] and outcome.at then stream.keep_position(outcome) end
+    if run.size > 0 and not outcome.tcp_waits then direction.side.uses_chunks = true end
     return mark_incomplete(run, packet.number, run.size > 0)
   end
   stream.replace(packet.number)
@@ -6955,8 +7107,9 @@ function reassembly.add(frame, packet, root, segment, outcome)
   local is_first = segment.size > 0 and position == direction.syn
   if (outcome or segment.is_late or is_first) and not identify(frame, packet, segment, outcome) then return false end
   if direction.has_messages and connections.is_foreign(direction.side.connection) then
-    direction.has_messages, direction.side.uses_chunks = false, false
+    direction.has_messages, direction.side.uses_chunks, direction.side.is_followed = false, false, false
   end
+  if direction.side then nat_copies.add(direction.side.connection, frame, segment) end
   if segment.is_late or last and position > last.next then direction.has_gaps = true end
   if segment.is_syn and not direction.syn then
     direction.syn = position
@@ -8240,9 +8393,11 @@ end
 function modules.segments()
 -- Finds a TCP segment in the bytes of a frame. Lua is not given sequence numbers, and reading TCP's own fields would
 -- make Wireshark build a tree for every packet of every capture.
+local boundaries = require("boundaries")
 local byte, char, find, sub, floor = string.byte, string.char, string.find, string.sub, math.floor
--- A message begins with its size, which is less than 256 MiB.
-local segments = { LARGEST_FIRST_BYTE = 15 }
+local segments = {}
+-- The methods of a Tvb. Looking one up takes as long as calling it.
+local tvb_len, tvb_raw
 
 local USUAL_HEADER_BYTES, MOST_HEADER_BYTES, TCP, AUTHENTICATION = 80, 384, 6, 51
 -- Hop-by-hop options, routing and destination options.
@@ -8325,10 +8480,22 @@ function segments.payload(frame, segment)
   return size > 0 and frame:raw(segment.at, size) or ""
 end
 
+-- Whether a frame between these ports certainly begins no message. This is much faster than segments.find(), and does
+-- not verify that the ports' bytes are a TCP header. So they must occur only once.
+function segments.has_no_message(frame, from, to)
+  if not tvb_len then tvb_len, tvb_raw = frame.len, frame.raw end
+  local captured, ports = tvb_len(frame), PORT_BYTES[from] .. PORT_BYTES[to]
+  local head = tvb_raw(frame, 0, captured < MOST_HEADER_BYTES and captured or MOST_HEADER_BYTES)
+  local at = find(head, ports, 21, true)
+  if not at or at + 13 > #head or find(head, ports, at + 1, true) then return false end
+  local payload = at - 1 + floor(byte(head, at + 12) / 16) * 4
+  return payload >= captured or payload + 10 <= #head and not boundaries.may_begin(head, payload)
+end
+
 -- Returns the captured payload as a Tvb if its first byte could be that of a message's size.
 function segments.possible_message(frame, segment)
   local size = segment.stop - segment.at
-  local may_begin = size > 0 and byte(frame:raw(segment.at, 1)) <= segments.LARGEST_FIRST_BYTE
+  local may_begin = size > 0 and byte(frame:raw(segment.at, 1)) <= boundaries.LARGEST_FIRST_BYTE
   return may_begin and frame(segment.at, size):tvb()
 end
 
@@ -8583,6 +8750,10 @@ function modules.statistics()
 -- of the packets that match its filter. A statistic has an `option`, a `title`, and the functions
 -- add(total, tally, pinfo, argument) and format(total, argument). The argument is a display filter, unless the function
 -- filter_of(argument) makes one of it. A statistic `is_open` while it has a listener.
+--
+-- A statistic gets only one of a message's copies before and after NAT, unless it `shows_copies`. They are recognised
+-- by the tally's `connection` and `message`.
+local nat_copies = require("nat_copies")
 local statistics = {}
 
 local listeners, current_packet, tallies, positions = {}, nil, {}, {}
@@ -8614,11 +8785,15 @@ local function listen(statistic, argument, show)
   local filter = statistic.filter_of and statistic.filter_of(argument) or argument
   local is_valid, listener = pcall(Listener.new, "frame", filter ~= "" and filter or nil)
   if not is_valid then return nil, "kparse: " .. tostring(listener):gsub("^.-tap:%s*", "") end
-  local total = {}
-  function listener.reset() total = {} end
+  local total, counted = {}, {}
+  function listener.reset() total, counted = {}, {} end
   function listener.packet(pinfo)
     if pinfo.number ~= current_packet then return end
-    for _, tally in ipairs(tallies) do statistic.add(total, tally, pinfo, argument) end
+    for _, tally in ipairs(tallies) do
+      local counts = statistic.shows_copies or not tally.connection
+        or nat_copies.counts(counted, tally.connection, tally.message)
+      if counts then statistic.add(total, tally, pinfo, argument) end
+    end
   end
   function listener.draw() show(statistic.format(total, argument)) end
   count_listener(statistic, 1)
@@ -8732,11 +8907,22 @@ function stream.withheld_chunk(number)
   return { at = at, size = position % FRAME_LIMIT - at, missing = 0 }
 end
 
+-- Where the correlation id of a message ends.
+local function id_end(from_client)
+  return from_client and 12 or 8
+end
+
+local function new_tally(packet, step, data, at)
+  local tally = statistics.new_tally(packet.number, step)
+  if tally then tally.connection, tally.message = step.connection, data:sub(at + 1, at + id_end(step.from_client)) end
+  return tally
+end
+
 local function new_message(packet, step, tvb, data, at, stop, budget)
   -- Naming the later members spares the table from growing.
   return { tvb = tvb, data = data, start = at, at = at, stop = stop, cut = stop > #data, packet = packet.number,
     redacts = not settings.show_secrets, learns = not packet.visited, budget = budget, errors = {},
-    sensitive = {}, records = 0, aborted = 0, hidden = 0, tally = step and statistics.new_tally(packet.number, step),
+    sensitive = {}, records = 0, aborted = 0, hidden = 0, tally = step and new_tally(packet, step, data, at),
     pinfo = packet.pinfo, api = false, version = 0, flexible = false, connection = false }
 end
 
@@ -8825,6 +9011,21 @@ local function show(reading, source, step, at, stop)
   if transcript.is_open then transcript.add_message(packet, step, infos[#infos]) end
 end
 
+local function note_id(side, data, at)
+  local id = bytes.int32(data, at + id_end(side.is_client) - 4)
+  side.highest_id = math.max(side.highest_id or -math.huge, id < guesses.SASL_IDS and id or -1)
+end
+
+-- TCP passes some retransmissions, and does not tell Lua so. Returns whether `data` cannot be one.
+local function begins_new_message(side, data)
+  local connection, highest, stop = side.connection, side.highest_id, id_end(side.is_client)
+  if not highest then return true end
+  local id = side.in_step and #data >= stop and bytes.int32(data, stop - 4)
+  if not id or id <= highest or id > highest + guesses.LARGEST_ID_STEP then return false end
+  if side.is_client then return boundaries.is_request(data, 0, true, connection.client_id) end
+  return boundaries.is_response(data, 0, connection, true, not connection.first_request)
+end
+
 -- On the wire, the packet ends at the position `source.wire`. A message that goes beyond it has no response time.
 -- Returns the position of the first byte that is not used, and how many more bytes it waits for, or nil.
 local function split(reading, source)
@@ -8836,7 +9037,7 @@ local function split(reading, source)
     local step = side and framing.next_step(data, at, side, source.can_wait, reading.shown, at + outcome.size == 0)
       or kept[key] or END
     if side then
-      kept[key], step.from_client = step, side.is_client
+      kept[key], step.from_client, step.connection = step, side.is_client, side.connection
       if not side.in_step then outcome.was_out_of_step = true end
     end
     if step == END then return #data end
@@ -8846,6 +9047,7 @@ local function split(reading, source)
     if more then break end
     if not reading.is_silent then show(reading, source, step, at, stop) end
     if side then
+      if step.kind and step.kind ~= "token" then note_id(side, data, at) end
       outcome[#outcome + 1] = { step = step, data = data, at = at, stop = stop, offset = outcome.size + at,
         has_records = step.kind and reading.has_records, is_sound = step.kind and reading.is_sound }
     end
@@ -8888,7 +9090,8 @@ end
 function stream.new_outcome()
   -- Naming all members spares the table from growing.
   return { size = 0, left = 0, need = 0, rest = false, is_cut = false, in_step = false, was_out_of_step = false,
-    packet = false, side = false, is_silent = false, is_mixed = false, data = "", at = false, stop = false }
+    packet = false, side = false, is_silent = false, is_mixed = false, data = "", at = false, stop = false,
+    postponed = false, tcp_waits = false }
 end
 
 -- A chunk has its `data`, or its position `at` and `size` in the frame. It lacks the last `missing` bytes. On the first
@@ -8936,12 +9139,16 @@ end
 
 -- The outcome of all calls in this packet. It also has the `packet`, its `side`, whether it `is_silent` or
 -- `is_mixed` from several sides, the longest `data`, and the positions `at` and `stop` of the last bytes in the frame.
+-- If `tcp_waits`, TCP keeps the rest. Bytes that may be a retransmission are `postponed` until their position is known.
 local function outcome_of(packet, side, at, data)
   local outcome = stream.outcome
   if not (outcome and outcome.packet.number == packet.number) then
     outcome = stream.new_outcome()
-    outcome.packet, outcome.side, outcome.is_silent, stream.outcome = packet, side, side.uses_chunks, outcome
+    if side.is_followed and not (side.uses_chunks or begins_new_message(side, data)) then outcome.postponed = {} end
+    outcome.packet, outcome.side, stream.outcome = packet, side, outcome
+    outcome.is_silent = side.uses_chunks or outcome.postponed ~= false
   end
+  if outcome.postponed then table.insert(outcome.postponed, { side = side, data = data }) end
   outcome.is_mixed = outcome.is_mixed or outcome.side ~= side
   if #data > #outcome.data then outcome.data = data end
   if at > 0 then outcome.at, outcome.stop = at, at + #data end
@@ -8959,21 +9166,23 @@ end
 -- reassembly makes Wireshark export all packets of a message.
 function stream.dissect(proto, tvb, data, packet, root)
   local pinfo, number, side = packet.pinfo, packet.number, not packet.visited and connections.sender_of(packet, data)
+  local offset, wire, tcp_waits = tvb:offset(), tvb:reported_len(), pinfo.can_desegment > 0
+  local outcome = side and outcome_of(packet, side, offset, data)
   if side then
     if not side.first and directions.has_syn(packet) then side.connection.has_start = true end
-    dissected[number], replaced[number], side.first = true, side.uses_chunks or nil, side.first or number
+    dissected[number], replaced[number], side.first = true, outcome.is_silent or nil, side.first or number
+    outcome.tcp_waits = tcp_waits
   end
-  local offset = tvb:offset()
-  local reading = begin_reading(proto, packet, root, side and (side.uses_chunks and copy_of(side) or side),
-    side and outcome_of(packet, side, offset, data))
+  local reading = begin_reading(proto, packet, root, side and (outcome.is_silent and copy_of(side) or side), outcome)
   reading.is_silent = replaced[number]
-  local wire = tvb:reported_len()
-  if not (#data < wire and split_abandoned_start(reading, tvb, data)) then
-    local can_wait = #data == wire and pinfo.can_desegment > 0
+  local has_work = tcp_waits or not reading.is_silent
+  if has_work and not (#data < wire and split_abandoned_start(reading, tvb, data)) then
+    -- TCP offers no reassembly after a bad checksum, or if that is turned off. Ours needs bytes that are in the frame.
+    local can_wait = #data == wire and (tcp_waits or offset > 0)
     local at, more = split(reading, { tvb = tvb, data = data, offset = offset, wire = wire, can_wait = can_wait })
-    if more then pinfo.desegment_offset, pinfo.desegment_len = at, more end
+    if more and tcp_waits then pinfo.desegment_offset, pinfo.desegment_len = at, more end
   end
-  if side then side.rest = reading.outcome.rest end
+  if side then side.rest = outcome.rest end
   finish_reading(reading)
   return #data
 end
@@ -9234,7 +9443,7 @@ local selection = require("selection")
 local statistics = require("statistics")
 local topics = require("topics")
 local typed_headers = require("typed_headers")
-local transcript = { option = "kparse,transcript", title = "Kafka Transcript" }
+local transcript = { option = "kparse,transcript", title = "Kafka Transcript", shows_copies = true }
 
 local MOST_WINDOW_BYTES = 8 * 1048576
 local NOTHING = "No Kafka messages were decoded in the selected packets. For TLS, set tls.keylog_file.\n"

@@ -15,7 +15,7 @@ foreach(target kparse_command kparse_plugin sample_readme_example sample_report_
 endforeach()
 
 # Too long for each change, or in need of Java or a browser. A tests.cmake may set this label too.
-set(slow agreement_lua_mangled agreement_plugin_odd wireshark_order_of_visits
+set(slow agreement_lua_mangled agreement_plugin_odd wireshark_order_of_visits wireshark_settings_wide
          craft_round_trip diff_real_captures extract_real extract_whole_real hostile_limits hostile_many_ids
          incidents_browser incidents_bursty_groups incidents_real_captures
          interop_kafka_clients lint_real_advice lint_real_brokers networks_copies

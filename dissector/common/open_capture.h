@@ -20,6 +20,7 @@
 #include "kept_bytes.h"
 #include "kparse/cluster.h"
 #include "model/fate/resends.h"
+#include "nat_copies.h"
 #include "topic_ids.h"
 #include "transaction_ends.h"
 
@@ -49,6 +50,7 @@ struct Capture {
   model::Resends resends;
   TransactionEnds transactions;
   TopicSources topic_sources;
+  NatCopies nat_copies;
   bool finished = false;  ///< No more packets will come.
   bool warned_of_builtin = false, warned_of_filter = false, warned_of_ids = false, warned_of_links = false;
   unsigned warned_of_omissions = 0, reported_losses = 0;  ///< A bit for each kind.

@@ -190,6 +190,7 @@ function body.read(message, tree, version)
   local all = layouts.of(message.api, message.is_request, version)
   if #all == 0 then fail("Version " .. version .. " is not known here", "unknown", "unsupported_api_version") end
   message.hides = message.redacts and kind.secrets
+  take(message, 0, "Client ID") -- The snapshot length may have cut it.
   read_header_tags(message, tree, version)
   local layout, start = choose_layout(message, all), message.at
   if message.hides then

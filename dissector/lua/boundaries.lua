@@ -7,7 +7,14 @@ local pairing = require("pairing")
 local schema = require("schema")
 local unmatched = require("unmatched")
 local int16, int32 = bytes.int16, bytes.int32
-local boundaries = {}
+local byte, find = string.byte, string.find
+-- A message begins with its size, which is less than 256 MiB. START is how many bytes may_begin() looks at.
+local LARGEST_FIRST_BYTE, FIRST_BYTES, START = 15, {}, 24
+for first = 0, LARGEST_FIRST_BYTE do FIRST_BYTES[string.char(first)] = true end
+local boundaries = { LARGEST_FIRST_BYTE = LARGEST_FIRST_BYTE }
+local PADDING = "^" .. ("\0"):rep(START)
+-- The methods of a Tvb. Looking one up takes as long as calling it.
+local tvb_len, tvb_raw
 
 local LARGEST_REQUEST, LARGEST_RESPONSE = 104857600, 268435456
 local PRODUCE, CONTROLLED_SHUTDOWN, API_VERSIONS = 0, 7, 18
@@ -97,10 +104,23 @@ function boundaries.is_first_request(data)
   return int16(data, 4) == API_VERSIONS or int32(data, 8) == 0 or int32(data, 8) == 1
 end
 
+-- A quick test for other traffic. An API key and its version begin with a zero, after the size or without it, and so
+-- does the throttle time of a response. Only padding has no other bytes.
+function boundaries.may_begin(data, at)
+  local first, _, third, _, fifth, _, seventh, _, ninth, tenth = byte(data, at + 1, at + 10)
+  if first > LARGEST_FIRST_BYTE then return false end
+  if not (fifth == 0 and seventh == 0 or first == 0 and third == 0 or ninth == 0 and tenth == 0) then return false end
+  return not find(data, PADDING, at + 1)
+end
+
 -- The heuristic for traffic that is not known to be Kafka. Returns "client" or "server" for the sender, or nil.
 function boundaries.sender_of(tvb)
-  if tvb:len() < 14 or tvb:raw(0, 1):byte() > 15 then return nil end
-  local data = tvb:raw()
+  if not tvb_len then tvb_len, tvb_raw = tvb.len, tvb.raw end
+  local size = tvb_len(tvb)
+  -- A string of one byte needs no memory.
+  if size < 14 or not FIRST_BYTES[tvb_raw(tvb, 0, 1)] then return nil end
+  if not boundaries.may_begin(tvb_raw(tvb, 0, size < START and size or START), 0) then return nil end
+  local data = tvb_raw(tvb)
   if boundaries.is_fetch_response(data) then return "server" end
   return (boundaries.is_request(data, 0, false) or is_request_without_size(data)) and "client" or nil
 end

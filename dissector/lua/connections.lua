@@ -3,9 +3,11 @@
 --
 -- A connection has two `sides`, the client's under the key true. It `has_start` if its SYN was captured, and
 -- remembers the `client_id` and `last_request_id` of its latest request. A side has the `first` packet that was
--- dissected, the `rest` of its bytes that waits for more, and is `in_step` after a message.
+-- dissected, the `rest` of its bytes that waits for more, and is `in_step` after a message. It `is_followed` while
+-- reassembly.lua can read its segments, and has the `highest_id` of its messages.
 local boundaries = require("boundaries")
 local greetings = require("greetings")
+local hosts = require("hosts")
 local pairing = require("pairing")
 local ports = require("ports")
 local connections = {}
@@ -13,8 +15,11 @@ local connections = {}
 -- `servers` has the packet that first showed each broker, and `used_ports` the broker's port of each connection.
 local by_key, servers, used_ports, other_protocols
 
+-- `connections.has_any` says whether a broker has been seen.
 function connections.reset()
+  connections.has_any = false
   by_key, servers, used_ports, other_protocols = {}, {}, {}, {}
+  hosts.reset()
 end
 
 -- Reading a member of `pinfo` is slow, so the other functions take this copy. Its `pair` is both ports as one number.
@@ -31,8 +36,8 @@ end
 
 local function endpoints(packet)
   if not packet.source then
-    packet.source = ("%s %d"):format(tostring(packet.pinfo.src), packet.src_port)
-    packet.destination = ("%s %d"):format(tostring(packet.pinfo.dst), packet.dst_port)
+    local from, to = hosts.of(packet)
+    packet.source, packet.destination = ("%d %d"):format(from, packet.src_port), ("%d %d"):format(to, packet.dst_port)
   end
   return packet.source, packet.destination
 end
@@ -44,7 +49,7 @@ end
 
 -- Whether a packet may belong to a broker that was seen before. This spares other traffic the cost of its addresses.
 function connections.has_used_port(pinfo)
-  return next(used_ports) and (used_ports[pinfo.src_port] or used_ports[pinfo.dst_port])
+  return used_ports[pinfo.src_port] or used_ports[pinfo.dst_port]
 end
 
 -- Whether one end is a broker that was seen before.
@@ -97,7 +102,7 @@ function connections.learn_server(packet, sender)
   local source, destination = endpoints(packet)
   local server = sender == "server" and source or destination
   local port = sender == "server" and packet.src_port or packet.dst_port
-  servers[server], used_ports[port] = servers[server] or packet.number, true
+  servers[server], used_ports[port], connections.has_any = servers[server] or packet.number, true, true
   return port
 end
 
@@ -125,11 +130,12 @@ function connections.sender_of(packet, data)
     and packet.pinfo.match_uint == packet.dst_port and not boundaries.is_fetch_response(data))
   local connection = { key = there, sides = {}, losses = 0, server = from_client and destination or source,
     client_host = (from_client and source or destination):match("^%S*") }
+  connection.hosts = connection.client_host .. " " .. connection.server:match("^%S*")
   pairing.clear(connection)
   for _, is_client in ipairs({ true, false }) do
     connection.sides[is_client] = { connection = connection, is_client = is_client }
   end
-  used_ports[from_client and packet.dst_port or packet.src_port] = true
+  used_ports[from_client and packet.dst_port or packet.src_port], connections.has_any = true, true
   by_key[from_client and there or back] = connection
   return connection.sides[from_client]
 end

@@ -18,7 +18,7 @@ function directions.reset()
 end
 
 local function detach(direction)
-  if direction and direction.side then direction.side.uses_chunks = false end
+  if direction and direction.side then direction.side.uses_chunks, direction.side.is_followed = false, false end
 end
 
 -- Forgets the connections between the packet's ports. Returns the side of one that is Kafka, or nil.

@@ -13,6 +13,7 @@ local LARGEST_ID_STEP, HEADER_SIZE = 4096, 15
 -- Clients count from 0 or 1, and Java's keep the last ids for SASL.
 local FIRST_IDS, SASL_IDS = 16777216, 2147483640
 local MOST_UNDECODED, SECONDS_TO_CLOSE = 3, 1
+guesses.LARGEST_ID_STEP, guesses.SASL_IDS = LARGEST_ID_STEP, SASL_IDS
 
 local function set_withdrawn(steps, is_withdrawn)
   for _, step in ipairs(steps) do step.is_withdrawn = is_withdrawn end

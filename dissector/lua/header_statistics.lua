@@ -16,9 +16,10 @@ local function increase(node, name, count)
   return child
 end
 
--- The records of a snapshot are neither produced nor fetched, and those without a request have no topic.
+-- The records of a snapshot are neither produced nor fetched, and those without a request have no topic. A message
+-- that is read only to learn from it has no tally.
 function header_statistics.covers(message)
-  return header_statistics.is_open and message.api and message.api.name ~= "FetchSnapshot"
+  return header_statistics.is_open and message.tally and message.api and message.api.name ~= "FetchSnapshot"
 end
 
 function header_statistics.count_record(message, batch, record)

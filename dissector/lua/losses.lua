@@ -26,17 +26,20 @@ local LATE_START = "The earlier bytes of this Kafka connection are not decoded, 
   .. "Add port %d to kparse.tcp.port"
 local UNCHECKED = "Kafka records may be missing without a warning, because the sequence numbers of fragmented "
   .. "or encrypted IP packets cannot be read here. Check tcp.analysis.flags"
+local TLS_UNASSEMBLED = "Kafka records may be missing, because TLS needs TCP's reassembly: turn on "
+  .. "tcp.desegment_tcp_streams, and turn off tcp.check_checksum"
 local BUILTIN = "This port is decoded by Wireshark's built-in Kafka dissector, which misreads current clients. "
   .. 'Use Decode As "%s", or -d %s.port==%d,kparse'
 local EXPORTED = "This exported PDU names Wireshark's built-in Kafka dissector. For kparse, open the original capture"
 -- `warnings` is by packet number.
-local warnings, tcp_reorders, late_start
+local warnings, tcp_reorders, tcp_reassembles, late_start
 
 -- Afterwards, `losses.is_on` says whether losses are reported.
 function losses.reset()
   warnings, late_start = {}, {}
   losses.is_on = settings.loss_warnings and not settings.give_way
   tcp_reorders = get_preference("tcp.reassemble_out_of_order")
+  tcp_reassembles = get_preference("tcp.desegment_tcp_streams") and not get_preference("tcp.check_checksum")
 end
 
 -- The broker on this port was recognised only in this packet.
@@ -89,6 +92,10 @@ local function segment_warning(frame, packet, segment, outcome)
   local direction = segment.direction
   if late_start.number == packet.number and (segment.was_ignored or direction.unread > 0) then
     return fixed("bytesLost", LATE_START:format(late_start.port))
+  end
+  local is_decrypted = outcome and not (direction.has_messages or outcome.at)
+  if is_decrypted and not tcp_reassembles and outcome.side.first == packet.number then
+    return fixed("bytesLost", TLS_UNASSEMBLED)
   end
   local taken = not outcome and taken_warning(frame, packet, segment)
   local is_skipped = segment.is_late and not (direction.has_messages or outcome or tcp_reorders)

@@ -36,6 +36,8 @@ local is_ready = false
 local accepted_data, accepted_packet
 -- What call_as_kparse() has proto do.
 local task, own_dissector
+-- Whether the heuristic has found no Kafka in this packet.
+local was_declined
 
 -- A protocol has only one dissector in Lua.
 local learned_proto = Proto.new("kparse_port", "Kafka (kparse) on a detected port")
@@ -79,10 +81,11 @@ end
 -- Returns the bytes and the packet if they are Kafka.
 local function recognise(tvb, pinfo, is_tls)
   if not settings.heuristic or settings.give_way then return nil end
-  local packet = connections.has_used_port(pinfo) and connections.packet_of(pinfo)
+  local packet = connections.has_any and connections.has_used_port(pinfo) and connections.packet_of(pinfo)
   local is_known = packet and tvb:len() > 0 and connections.is_known(packet)
   local sender = not is_known and boundaries.sender_of(tvb)
-  if not (is_known or sender) then return nil end
+  was_declined = not (is_known or sender)
+  if was_declined then return nil end
   packet = packet or connections.packet_of(pinfo)
   if not is_known and packet.visited and not stream.was_dissected(packet.number) then return nil end
   local data = tvb:raw()
@@ -101,7 +104,7 @@ local function heuristic(tvb, pinfo, tree, is_tls)
   if data then dissect(tvb, data, packet, tree) end
   return data ~= nil
 end
-proto:register_heuristic("tcp", function(tvb, pinfo, tree) return heuristic(tvb, pinfo, tree, false) end)
+proto:register_heuristic("tcp", heuristic)
 proto:register_heuristic("tls", function(tvb, pinfo, tree) return heuristic(tvb, pinfo, tree, true) end)
 ports.offer_for_decode_as(proto)
 
@@ -126,7 +129,8 @@ local function call_as_kparse(frame, pinfo, root, run)
 end
 
 function losses_proto.dissector(frame, pinfo, root)
-  if is_ready then postdissector.run(frame, pinfo, root) end
+  if is_ready then postdissector.run(frame, pinfo, root, was_declined) end
+  was_declined = false
   return 0
 end
 

@@ -1,6 +1,7 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
 -- Runs after each packet, because TCP does not call a dissector for the segments that it drops, holds back or gives to
 -- another. It passes them to reassembly.lua and losses.lua, and soon ignores connections that are not Kafka.
+local boundaries = require("boundaries")
 local connections = require("connections")
 local losses = require("losses")
 local notices = require("notices")
@@ -14,7 +15,9 @@ local postdissector = {}
 local TCP_PORTS = 2
 -- How many packets of a direction are examined for Kafka. Without a SYN, the first ones may lie within a large message.
 local FIRST_PACKETS, FIRST_PACKETS_WITHOUT_SYN = 16, 128
--- Both are by pair of ports. A pair with a message or a warning is `needed`, and is never ignored.
+-- Both are by pair of ports. A pair with a message or a warning is `needed`, and is never ignored. An ignored
+-- pair is `true`, or WATCHED while a message may still begin in a segment that the heuristic does not get.
+local WATCHED = {}
 local ignored, needed = {}, {}
 local proto, call_as_kparse, last_number
 
@@ -41,14 +44,14 @@ end
 -- A connection that begins with other bytes may be a tunnel. The heuristic still finds Kafka in it.
 local function has_been_examined(segment)
   local direction, first_byte = segment.direction, segment.data and segment.data:byte()
-  if segment.position == direction.syn and first_byte and first_byte > segments.LARGEST_FIRST_BYTE then return true end
-  if not losses.is_on then return true end
+  local begins_otherwise = segment.position == direction.syn and (first_byte or 0) > boundaries.LARGEST_FIRST_BYTE
+  if begins_otherwise or not losses.is_on then return true end
   -- Without its requests, a broker is recognised only by a response with records, which can come at any time.
-  if direction.back.packets == 0 then return false end
+  if direction.back.packets == 0 then return direction.packets >= FIRST_PACKETS and WATCHED end
   return direction.packets >= (direction.syn and FIRST_PACKETS or FIRST_PACKETS_WITHOUT_SYN)
 end
 
--- Returns whether the packet has a warning, and whether later packets between its ports can be ignored.
+-- Returns whether the packet has a warning, and how later packets between its ports can be ignored.
 local function examine(frame, packet, root, outcome, was_ignored)
   local segment, side = segments.find(frame, packet.src_port, packet.dst_port), nil
   if segment == false then return false, false end
@@ -61,11 +64,11 @@ local function examine(frame, packet, root, outcome, was_ignored)
     end
     segment.was_ignored = was_ignored
   else
-    segment, side = nil, reassembly.leave_to_tcp(packet, outcome)
+    segment, side = nil, reassembly.leave_to_tcp(packet, outcome, frame, root)
   end
   local has_warning = losses.check_tcp(frame, packet, segment, outcome, side)
-  if segment and (segment.direction.side or not has_been_examined(segment)) then return has_warning, false end
-  return has_warning, not (losses.builtin_port(packet) or connections.side_of(packet))
+  local is_other = not segment or not segment.direction.side and has_been_examined(segment)
+  return has_warning, is_other and not (losses.builtin_port(packet) or connections.side_of(packet)) and is_other
 end
 
 local function first_pass(frame, packet, root, outcome)
@@ -79,14 +82,22 @@ local function first_pass(frame, packet, root, outcome)
   if has_warning or outcome or reassembly.has_chunks(packet.number) then
     needed[there], needed[back], ignored[there], ignored[back] = true, true, nil, nil
   elseif is_other then
-    ignored[there], ignored[back] = true, true
+    ignored[there], ignored[back] = is_other, is_other
     reassembly.leave_to_tcp(packet)
   end
 end
 
-function postdissector.run(frame, pinfo, root)
+local function may_begin_message(frame, from, to)
+  local segment = not segments.has_no_message(frame, from, to) and segments.find(frame, from, to)
+  local payload = segment and segments.possible_message(frame, segment)
+  return payload and boundaries.sender_of(payload)
+end
+
+-- `was_declined` says that the heuristic has seen this packet.
+function postdissector.run(frame, pinfo, root, was_declined)
   local outcome, from, to = stream.outcome, pinfo.src_port, pinfo.dst_port
-  if not outcome and ignored[from * 65536 + to] then return end
+  local state = not outcome and ignored[from * 65536 + to]
+  if state and (state ~= WATCHED or was_declined or not may_begin_message(frame, from, to)) then return end
   local packet = connections.packet_of(pinfo, from, to)
   stream.outcome = nil
   if packet.visited then

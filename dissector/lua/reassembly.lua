@@ -8,6 +8,7 @@ local boundaries = require("boundaries")
 local connections = require("connections")
 local directions = require("directions")
 local guesses = require("guesses")
+local nat_copies = require("nat_copies")
 local ports = require("ports")
 local runs = require("runs")
 local segments = require("segments")
@@ -30,6 +31,7 @@ function reassembly.reset(decode)
   tcp_passes_duplicates =
     not (get_preference("tcp.analyze_sequence_numbers") and get_preference("tcp.no_subdissector_on_error"))
   directions.reset()
+  nat_copies.reset()
 end
 
 local function add_gap(segment, direction, gap)
@@ -75,9 +77,19 @@ function reassembly.forget(number)
   chunks[number], incomplete[number] = nil, nil
 end
 
+local function keep_chunk(packet, chunk)
+  chunks[packet.number] = chunks[packet.number] or {}
+  table.insert(chunks[packet.number], chunk)
+end
+
 -- For a packet whose segment cannot be followed. Returns a side of its Kafka connection, or nil.
-function reassembly.leave_to_tcp(packet, outcome)
+function reassembly.leave_to_tcp(packet, outcome, frame, root)
   local side = directions.forget(packet)
+  for _, call in ipairs(outcome and outcome.postponed or NOTHING) do
+    local chunk = { data = call.data, missing = 0, steps = {} }
+    dissect_chunk(frame, chunk, packet, root, { side = call.side, outcome = stream.new_outcome() })
+    keep_chunk(packet, chunk)
+  end
   if outcome then mark_incomplete(outcome.side, packet.number, outcome.rest) end
   return outcome and outcome.side or side
 end
@@ -98,11 +110,6 @@ local function add_other(frame, packet, segment, outcome)
   end
   segment.is_late, direction.is_decoded = segment.is_late and run ~= nil, direction.is_decoded or outcome ~= nil
   add_gap(segment, direction, gap)
-end
-
-local function keep_chunk(packet, chunk)
-  chunks[packet.number] = chunks[packet.number] or {}
-  table.insert(chunks[packet.number], chunk)
 end
 
 local function lacks_requests(direction)
@@ -165,14 +172,15 @@ end
 local function add_plain(frame, packet, root, segment, outcome, must_decode)
   local direction = segment.direction
   local list, stop = direction.runs, segment.position + segment.size
-  direction.is_decoded = true
+  direction.is_decoded, direction.side.is_followed = true, true
   if outcome and (#list == 0 or stop >= list[#list].next) then
-    direction.tcp_from = stop - (outcome.rest and #outcome.rest or 0)
+    direction.tcp_from = stop - (outcome.tcp_waits and outcome.rest and #outcome.rest or 0)
   end
   if not must_decode and is_decoded_in_order(segment, outcome) then
     local data = (#list == 0 or list[#list].head) and segments.payload(frame, segment)
     local run = runs.add_decoded(list, segment.position, data, segment.size, outcome)
     if outcome[1] and outcome.at then stream.keep_position(outcome) end
+    if run.size > 0 and not outcome.tcp_waits then direction.side.uses_chunks = true end
     return mark_incomplete(run, packet.number, run.size > 0)
   end
   stream.replace(packet.number)
@@ -252,8 +260,9 @@ function reassembly.add(frame, packet, root, segment, outcome)
   local is_first = segment.size > 0 and position == direction.syn
   if (outcome or segment.is_late or is_first) and not identify(frame, packet, segment, outcome) then return false end
   if direction.has_messages and connections.is_foreign(direction.side.connection) then
-    direction.has_messages, direction.side.uses_chunks = false, false
+    direction.has_messages, direction.side.uses_chunks, direction.side.is_followed = false, false, false
   end
+  if direction.side then nat_copies.add(direction.side.connection, frame, segment) end
   if segment.is_late or last and position > last.next then direction.has_gaps = true end
   if segment.is_syn and not direction.syn then
     direction.syn = position

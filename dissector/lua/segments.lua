@@ -1,9 +1,11 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
 -- Finds a TCP segment in the bytes of a frame. Lua is not given sequence numbers, and reading TCP's own fields would
 -- make Wireshark build a tree for every packet of every capture.
+local boundaries = require("boundaries")
 local byte, char, find, sub, floor = string.byte, string.char, string.find, string.sub, math.floor
--- A message begins with its size, which is less than 256 MiB.
-local segments = { LARGEST_FIRST_BYTE = 15 }
+local segments = {}
+-- The methods of a Tvb. Looking one up takes as long as calling it.
+local tvb_len, tvb_raw
 
 local USUAL_HEADER_BYTES, MOST_HEADER_BYTES, TCP, AUTHENTICATION = 80, 384, 6, 51
 -- Hop-by-hop options, routing and destination options.
@@ -86,10 +88,22 @@ function segments.payload(frame, segment)
   return size > 0 and frame:raw(segment.at, size) or ""
 end
 
+-- Whether a frame between these ports certainly begins no message. This is much faster than segments.find(), and does
+-- not verify that the ports' bytes are a TCP header. So they must occur only once.
+function segments.has_no_message(frame, from, to)
+  if not tvb_len then tvb_len, tvb_raw = frame.len, frame.raw end
+  local captured, ports = tvb_len(frame), PORT_BYTES[from] .. PORT_BYTES[to]
+  local head = tvb_raw(frame, 0, captured < MOST_HEADER_BYTES and captured or MOST_HEADER_BYTES)
+  local at = find(head, ports, 21, true)
+  if not at or at + 13 > #head or find(head, ports, at + 1, true) then return false end
+  local payload = at - 1 + floor(byte(head, at + 12) / 16) * 4
+  return payload >= captured or payload + 10 <= #head and not boundaries.may_begin(head, payload)
+end
+
 -- Returns the captured payload as a Tvb if its first byte could be that of a message's size.
 function segments.possible_message(frame, segment)
   local size = segment.stop - segment.at
-  local may_begin = size > 0 and byte(frame:raw(segment.at, 1)) <= segments.LARGEST_FIRST_BYTE
+  local may_begin = size > 0 and byte(frame:raw(segment.at, 1)) <= boundaries.LARGEST_FIRST_BYTE
   return may_begin and frame(segment.at, size):tvb()
 end
 

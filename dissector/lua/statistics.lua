@@ -5,6 +5,10 @@
 -- of the packets that match its filter. A statistic has an `option`, a `title`, and the functions
 -- add(total, tally, pinfo, argument) and format(total, argument). The argument is a display filter, unless the function
 -- filter_of(argument) makes one of it. A statistic `is_open` while it has a listener.
+--
+-- A statistic gets only one of a message's copies before and after NAT, unless it `shows_copies`. They are recognised
+-- by the tally's `connection` and `message`.
+local nat_copies = require("nat_copies")
 local statistics = {}
 
 local listeners, current_packet, tallies, positions = {}, nil, {}, {}
@@ -36,11 +40,15 @@ local function listen(statistic, argument, show)
   local filter = statistic.filter_of and statistic.filter_of(argument) or argument
   local is_valid, listener = pcall(Listener.new, "frame", filter ~= "" and filter or nil)
   if not is_valid then return nil, "kparse: " .. tostring(listener):gsub("^.-tap:%s*", "") end
-  local total = {}
-  function listener.reset() total = {} end
+  local total, counted = {}, {}
+  function listener.reset() total, counted = {}, {} end
   function listener.packet(pinfo)
     if pinfo.number ~= current_packet then return end
-    for _, tally in ipairs(tallies) do statistic.add(total, tally, pinfo, argument) end
+    for _, tally in ipairs(tallies) do
+      local counts = statistic.shows_copies or not tally.connection
+        or nat_copies.counts(counted, tally.connection, tally.message)
+      if counts then statistic.add(total, tally, pinfo, argument) end
+    end
   end
   function listener.draw() show(statistic.format(total, argument)) end
   count_listener(statistic, 1)

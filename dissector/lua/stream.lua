@@ -69,11 +69,22 @@ function stream.withheld_chunk(number)
   return { at = at, size = position % FRAME_LIMIT - at, missing = 0 }
 end
 
+-- Where the correlation id of a message ends.
+local function id_end(from_client)
+  return from_client and 12 or 8
+end
+
+local function new_tally(packet, step, data, at)
+  local tally = statistics.new_tally(packet.number, step)
+  if tally then tally.connection, tally.message = step.connection, data:sub(at + 1, at + id_end(step.from_client)) end
+  return tally
+end
+
 local function new_message(packet, step, tvb, data, at, stop, budget)
   -- Naming the later members spares the table from growing.
   return { tvb = tvb, data = data, start = at, at = at, stop = stop, cut = stop > #data, packet = packet.number,
     redacts = not settings.show_secrets, learns = not packet.visited, budget = budget, errors = {},
-    sensitive = {}, records = 0, aborted = 0, hidden = 0, tally = step and statistics.new_tally(packet.number, step),
+    sensitive = {}, records = 0, aborted = 0, hidden = 0, tally = step and new_tally(packet, step, data, at),
     pinfo = packet.pinfo, api = false, version = 0, flexible = false, connection = false }
 end
 
@@ -162,6 +173,21 @@ local function show(reading, source, step, at, stop)
   if transcript.is_open then transcript.add_message(packet, step, infos[#infos]) end
 end
 
+local function note_id(side, data, at)
+  local id = bytes.int32(data, at + id_end(side.is_client) - 4)
+  side.highest_id = math.max(side.highest_id or -math.huge, id < guesses.SASL_IDS and id or -1)
+end
+
+-- TCP passes some retransmissions, and does not tell Lua so. Returns whether `data` cannot be one.
+local function begins_new_message(side, data)
+  local connection, highest, stop = side.connection, side.highest_id, id_end(side.is_client)
+  if not highest then return true end
+  local id = side.in_step and #data >= stop and bytes.int32(data, stop - 4)
+  if not id or id <= highest or id > highest + guesses.LARGEST_ID_STEP then return false end
+  if side.is_client then return boundaries.is_request(data, 0, true, connection.client_id) end
+  return boundaries.is_response(data, 0, connection, true, not connection.first_request)
+end
+
 -- On the wire, the packet ends at the position `source.wire`. A message that goes beyond it has no response time.
 -- Returns the position of the first byte that is not used, and how many more bytes it waits for, or nil.
 local function split(reading, source)
@@ -173,7 +199,7 @@ local function split(reading, source)
     local step = side and framing.next_step(data, at, side, source.can_wait, reading.shown, at + outcome.size == 0)
       or kept[key] or END
     if side then
-      kept[key], step.from_client = step, side.is_client
+      kept[key], step.from_client, step.connection = step, side.is_client, side.connection
       if not side.in_step then outcome.was_out_of_step = true end
     end
     if step == END then return #data end
@@ -183,6 +209,7 @@ local function split(reading, source)
     if more then break end
     if not reading.is_silent then show(reading, source, step, at, stop) end
     if side then
+      if step.kind and step.kind ~= "token" then note_id(side, data, at) end
       outcome[#outcome + 1] = { step = step, data = data, at = at, stop = stop, offset = outcome.size + at,
         has_records = step.kind and reading.has_records, is_sound = step.kind and reading.is_sound }
     end
@@ -225,7 +252,8 @@ end
 function stream.new_outcome()
   -- Naming all members spares the table from growing.
   return { size = 0, left = 0, need = 0, rest = false, is_cut = false, in_step = false, was_out_of_step = false,
-    packet = false, side = false, is_silent = false, is_mixed = false, data = "", at = false, stop = false }
+    packet = false, side = false, is_silent = false, is_mixed = false, data = "", at = false, stop = false,
+    postponed = false, tcp_waits = false }
 end
 
 -- A chunk has its `data`, or its position `at` and `size` in the frame. It lacks the last `missing` bytes. On the first
@@ -273,12 +301,16 @@ end
 
 -- The outcome of all calls in this packet. It also has the `packet`, its `side`, whether it `is_silent` or
 -- `is_mixed` from several sides, the longest `data`, and the positions `at` and `stop` of the last bytes in the frame.
+-- If `tcp_waits`, TCP keeps the rest. Bytes that may be a retransmission are `postponed` until their position is known.
 local function outcome_of(packet, side, at, data)
   local outcome = stream.outcome
   if not (outcome and outcome.packet.number == packet.number) then
     outcome = stream.new_outcome()
-    outcome.packet, outcome.side, outcome.is_silent, stream.outcome = packet, side, side.uses_chunks, outcome
+    if side.is_followed and not (side.uses_chunks or begins_new_message(side, data)) then outcome.postponed = {} end
+    outcome.packet, outcome.side, stream.outcome = packet, side, outcome
+    outcome.is_silent = side.uses_chunks or outcome.postponed ~= false
   end
+  if outcome.postponed then table.insert(outcome.postponed, { side = side, data = data }) end
   outcome.is_mixed = outcome.is_mixed or outcome.side ~= side
   if #data > #outcome.data then outcome.data = data end
   if at > 0 then outcome.at, outcome.stop = at, at + #data end
@@ -296,21 +328,23 @@ end
 -- reassembly makes Wireshark export all packets of a message.
 function stream.dissect(proto, tvb, data, packet, root)
   local pinfo, number, side = packet.pinfo, packet.number, not packet.visited and connections.sender_of(packet, data)
+  local offset, wire, tcp_waits = tvb:offset(), tvb:reported_len(), pinfo.can_desegment > 0
+  local outcome = side and outcome_of(packet, side, offset, data)
   if side then
     if not side.first and directions.has_syn(packet) then side.connection.has_start = true end
-    dissected[number], replaced[number], side.first = true, side.uses_chunks or nil, side.first or number
+    dissected[number], replaced[number], side.first = true, outcome.is_silent or nil, side.first or number
+    outcome.tcp_waits = tcp_waits
   end
-  local offset = tvb:offset()
-  local reading = begin_reading(proto, packet, root, side and (side.uses_chunks and copy_of(side) or side),
-    side and outcome_of(packet, side, offset, data))
+  local reading = begin_reading(proto, packet, root, side and (outcome.is_silent and copy_of(side) or side), outcome)
   reading.is_silent = replaced[number]
-  local wire = tvb:reported_len()
-  if not (#data < wire and split_abandoned_start(reading, tvb, data)) then
-    local can_wait = #data == wire and pinfo.can_desegment > 0
+  local has_work = tcp_waits or not reading.is_silent
+  if has_work and not (#data < wire and split_abandoned_start(reading, tvb, data)) then
+    -- TCP offers no reassembly after a bad checksum, or if that is turned off. Ours needs bytes that are in the frame.
+    local can_wait = #data == wire and (tcp_waits or offset > 0)
     local at, more = split(reading, { tvb = tvb, data = data, offset = offset, wire = wire, can_wait = can_wait })
-    if more then pinfo.desegment_offset, pinfo.desegment_len = at, more end
+    if more and tcp_waits then pinfo.desegment_offset, pinfo.desegment_len = at, more end
   end
-  if side then side.rest = reading.outcome.rest end
+  if side then side.rest = outcome.rest end
   finish_reading(reading)
   return #data
 end

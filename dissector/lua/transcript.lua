@@ -15,7 +15,7 @@ local selection = require("selection")
 local statistics = require("statistics")
 local topics = require("topics")
 local typed_headers = require("typed_headers")
-local transcript = { option = "kparse,transcript", title = "Kafka Transcript" }
+local transcript = { option = "kparse,transcript", title = "Kafka Transcript", shows_copies = true }
 
 local MOST_WINDOW_BYTES = 8 * 1048576
 local NOTHING = "No Kafka messages were decoded in the selected packets. For TLS, set tls.keylog_file.\n"

@@ -25,7 +25,7 @@ namespace {
 
 // Of Wireshark's TCP, which has no header for them.
 constexpr unsigned saw_syn = 0x02, saw_synack = 0x04, base_seq_set = 0x01;  // tcp_flow_t::static_flags
-pref_t *tcp_relative, *tcp_analyses;
+pref_t *tcp_relative, *tcp_analyses, *tcp_reassembles, *tcp_checks_sums;
 
 dissector_handle_t builtin;
 const heur_dtbl_entry_t* tcp_heuristic;
@@ -145,6 +145,10 @@ const Shown* first_pass_tcp(Conversation& c, const TcpPayload& payload, packet_i
   const int direction = direction_of(tcp);
   const SegmentOrder::Segment s{payload.seq, payload.ack, bytes_of(payload.tvb), tvb_reported_length(payload.tvb),
                                 stamp_of(pinfo)};
+  if (tcp) {
+    const bool relative = counts_from_syn();
+    note_for_nat(pinfo, tcp->stream, s.seq + (relative ? tcp->fwd->base_seq : 0), s.ack + (relative ? tcp->rev->base_seq : 0), s.bytes);
+  }
   const bool was_kafka = c.has_request();
   const Shown* const shown = c.tcp(direction, s, payload.seq, tcp ? acks_of(*tcp) : Conversation::Acks{});
   if (!was_kafka && c.has_request()) {
@@ -205,6 +209,11 @@ int dissect_tls(tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree, void*) {
   c = find_or_open(conversation, pinfo, true);
   if (!c) return 0;
   c->set_inside_tls();
+  // TCP does not reassemble a segment with a bad checksum either, and offloading leaves many of those.
+  if (!prefs_get_bool_value(tcp_reassembles, pref_current) || prefs_get_bool_value(tcp_checks_sums, pref_current))
+    report_loss(Loss::tls_unassembled, pinfo->num);
+  if (const std::optional<PacketSegment> segment = segment_of(pinfo); segment && tcp)
+    note_for_nat(pinfo, tcp->stream, segment->header.seq, segment->header.ack, bytes_of(segment->payload));
   return show(c->tls(direction, bytes_of(tvb), key, stamp_of(pinfo)), *c, direction, tvb, pinfo, tree);
 }
 
@@ -338,6 +347,8 @@ void hand_off() {
   module_t* const tcp = prefs_find_module("tcp");
   tcp_relative = prefs_find_preference(tcp, "relative_sequence_numbers");
   tcp_analyses = prefs_find_preference(tcp, "analyze_sequence_numbers");
+  tcp_reassembles = prefs_find_preference(tcp, "desegment_tcp_streams");
+  tcp_checks_sums = prefs_find_preference(tcp, "check_checksum");
   builtin = find_dissector("kafka");
   dissector_add_uint_range_with_preference("tcp.port", "9092", tcp_handle);
   heur_dissector_add("tcp", guarded<recognise_tcp>, "Kafka (kparse) on any TCP port", "kparse_tcp", proto_kparse,

@@ -95,6 +95,10 @@ std::optional<PacketSegment> segment_of(packet_info* pinfo) {
   return std::nullopt;
 }
 
+void note_for_nat(const packet_info* pinfo, std::uint32_t stream, std::uint32_t seq, std::uint32_t ack, Bytes payload) {
+  capture()->nat_copies.add(stream, {address_bytes(pinfo->src), address_bytes(pinfo->dst), seq, ack, payload});
+}
+
 bool warn_of_builtin(tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {
   if (builtin_kafka < 0 || innermost_protocol(pinfo) != builtin_kafka) return false;
   // Scripts seldom print expert items.

@@ -36,6 +36,10 @@ struct PacketSegment {
 /// The packet's TCP segment, or nothing if its headers cannot be found.
 [[nodiscard]] std::optional<PacketSegment> segment_of(packet_info*);
 
+/// Lets the capture's NatCopies compare a segment of this packet with others. The numbers are those on the wire.
+/// Throws std::bad_alloc.
+void note_for_nat(const packet_info*, std::uint32_t stream, std::uint32_t seq, std::uint32_t ack, Bytes payload);
+
 /// If the built-in Kafka dissector decoded the packet, adds a warning that names the remedy and returns true.
 bool warn_of_builtin(tvbuff_t*, packet_info*, proto_tree*);
 

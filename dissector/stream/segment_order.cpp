@@ -8,12 +8,14 @@ namespace kparse::dissector {
 namespace {
 
 // A hole that the peer's ACK covers is given up after so many packets with data and so much time, since captures have
-// packets out of place; any after `long_wait`, since the ACKs may be missing as well. The command waits longer (64 packets
-// of any kind): it doesn't have to show what comes behind the hole in a packet of its own.
+// packets out of place. The command waits longer (64 packets of any kind): it doesn't have to show what comes behind the
+// hole in a packet of its own. The ACKs may be missing as well, so any hole is given up after `long_wait` packets in which
+// the peer has not asked for it, and after the time that a retransmission may take.
 constexpr std::uint32_t wait_packets = 16, long_wait = 1024;
 constexpr std::int64_t wait_ns = 20'000'000;
 constexpr std::int64_t quiet_wait_ns = 200'000'000;  // however few packets came
-constexpr std::size_t most_held = 16u << 20;
+constexpr std::int64_t retransmission_ns = 1'000'000'000;
+constexpr std::size_t most_held = 16u << 20, most_held_segments = 1u << 16;
 
 }  // namespace
 
@@ -65,6 +67,9 @@ void SegmentOrder::acknowledged(int direction, std::uint32_t ack, Stamp at) noex
   if (s.acked_to > static_cast<std::int64_t>(s.next)) return;
   s.acked_to = offset_of(direction, ack);
   s.acked_ns = at.time_ns;
+  const bool asks_for_hole =
+      s.acked_to == static_cast<std::int64_t>(s.next) && !s.held.empty() && s.held.begin()->first > s.next;
+  if (asks_for_hole) s.waited = 0;
 }
 
 SegmentOrder::Got SegmentOrder::add(int direction, const Segment& segment) {
@@ -170,7 +175,9 @@ void SegmentOrder::check(Stamp now, const bool (&known)[2], const std::uint32_t 
                                          : first.stamp.time_ns;
       const bool overdue =
           (s.waited > wait_packets && now.time_ns - s.since_ns > wait_ns) || now.time_ns - missed_ns > quiet_wait_ns;
-      if (s.held_bytes <= most_held && s.waited <= long_wait && !(needless && overdue)) break;
+      const bool is_full = s.held_bytes > most_held || s.held.size() > most_held_segments;
+      const bool is_forgotten = s.waited > long_wait && (needless || now.time_ns - s.since_ns > retransmission_ns);
+      if (!is_full && !is_forgotten && !(needless && overdue)) break;
       give_up(d, now);
     }
   }

@@ -30,7 +30,7 @@ class OrderedBytes {
 
 /// Within a direction bytes come in order. Between the two the order is causal: bytes come after all that their sender had
 /// acknowledged, so that an answer doesn't come before its question where the capture has them the wrong way round.
-/// Memory: what waits, at most 16 MiB a direction; then the wait ends.
+/// Memory: what waits, at most 16 MiB and 65,536 segments a direction; then the wait ends.
 class SegmentOrder {
  public:
   struct Segment {
@@ -87,7 +87,7 @@ class SegmentOrder {
     std::uint64_t next = 0;
     std::map<std::uint64_t, Held> held;  // by offset
     std::size_t held_bytes = 0;
-    std::uint32_t waited = 0;  // packets since something waits
+    std::uint32_t waited = 0;  // packets since something waits, or since the peer last asked for it
     std::int64_t since_ns = 0;
     std::int64_t acked_to = 0, acked_ns = 0;  // the first acknowledgement of bytes that are still missing
   };

@@ -58,6 +58,7 @@ tap_packet_status count_headers_of(stats_tree* statistics, packet_info* pinfo, e
                                    tap_flags_t) {
   const auto& tap = *static_cast<const FrameTap*>(data);
   if (!tap.body.message || !carries_record_sets(tap.pdu->api_key)) return TAP_PACKET_DONT_REDRAW;
+  if (!counts_for(statistics, *tap.pdu, pinfo)) return TAP_PACKET_DONT_REDRAW;
   HeaderCounter counter;
   counter.statistics = statistics;
   counter.pinfo = pinfo;
@@ -65,15 +66,14 @@ tap_packet_status count_headers_of(stats_tree* statistics, packet_info* pinfo, e
   return TAP_PACKET_REDRAW;
 }
 
-// Wireshark's window calls the init and cleanup functions even if they are null.
-void leave_statistics(stats_tree*) noexcept {}
+void reset_statistics(stats_tree* statistics) noexcept { begin_counting(statistics); }
 
 }  // namespace
 
 void register_header_statistics() {
   constexpr guint most_first = (ST_SORT_COL_COUNT << ST_FLG_SRTCOL_SHIFT) | ST_FLG_SORT_DESC;
   stats_tree_register_plugin("kparse", "kparse_headers", "Kafka (kparse) Record Headers", most_first,
-                             guarded<count_headers_of>, leave_statistics, leave_statistics);
+                             guarded<count_headers_of>, reset_statistics, reset_statistics);
 }
 
 }  // namespace kparse::dissector

@@ -2,6 +2,7 @@
 #include "listeners.h"
 
 #include "draft_items.h"
+#include "open_capture.h"
 #include "preferences.h"
 
 namespace kparse::dissector {
@@ -27,6 +28,18 @@ const char* error_label(int code, packet_info* pinfo) {
 unsigned stream_of(packet_info* pinfo) {
   const tcp_analysis* const tcp = get_tcp_conversation_data(nullptr, pinfo);
   return tcp ? tcp->stream : 0;
+}
+
+bool counts_for(const void* statistic, const Pdu& p, packet_info* pinfo) {
+  if (p.kind == Pdu::Kind::gap || p.kind == Pdu::Kind::skipped) return true;
+  // A size takes less than 31 bits.
+  const std::uint64_t message =
+      std::uint64_t{static_cast<std::uint32_t>(p.correlation_id)} << 32 | p.size << 1 | (p.from == Side::client);
+  return capture()->nat_copies.counts(statistic, stream_of(pinfo), message);
+}
+
+void begin_counting(const void* statistic) noexcept {
+  if (is_capture_open()) capture()->nat_copies.forget(statistic);
 }
 
 RecordOptions record_options() {

@@ -34,6 +34,12 @@ void register_conversation_filters();
 /// The number that Wireshark gives this packet's TCP connection (tcp.stream).
 [[nodiscard]] unsigned stream_of(packet_info*);
 
+/// Whether a statistic counts this message. Of its copies before and after NAT, it counts the first that it receives.
+/// `statistic` is any address that tells it from the others. Throws std::bad_alloc.
+[[nodiscard]] bool counts_for(const void* statistic, const Pdu&, packet_info*);
+/// Call it when a statistic begins, or begins again.
+void begin_counting(const void* statistic) noexcept;
+
 /// As the preferences say.
 [[nodiscard]] RecordOptions record_options();
 /// For read_records() of listeners.

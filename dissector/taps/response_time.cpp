@@ -30,6 +30,7 @@ const char* remark(int api_key) noexcept {
 }
 
 void init(register_srt*, GArray* tables) noexcept {
+  begin_counting(tables);
   srt_stat_table* const table = init_srt_table("Kafka (kparse)", nullptr, tables, others() + 1, "API",
                                                "kparse.response && kparse.api_key", nullptr);
   for (const Api& api : apis()) {
@@ -53,12 +54,14 @@ tap_packet_status packet(void* with, packet_info* pinfo, epan_dissect_t*, const 
   const Pdu& p = *tap.pdu;
   // Capture order can be such that an answer seems to come first: no time can be told.
   if (p.kind != Pdu::Kind::response || !p.matched || p.latency_ns < 0) return TAP_PACKET_DONT_REDRAW;
+  GArray* const tables = static_cast<srt_data_t*>(with)->srt_array;
+  if (!counts_for(tables, p, pinfo)) return TAP_PACKET_DONT_REDRAW;
   constexpr std::int64_t second = 1'000'000'000;
   nstime_t taken, since;
   taken.secs = static_cast<time_t>(p.latency_ns / second);
   taken.nsecs = static_cast<int>(p.latency_ns % second);
   nstime_delta(&since, &pinfo->abs_ts, &taken);  // what the table's own subtraction makes the latency again
-  auto* const table = g_array_index(static_cast<srt_data_t*>(with)->srt_array, srt_stat_table*, 0);
+  auto* const table = g_array_index(tables, srt_stat_table*, 0);
   add_srt_table_data(table, row_of(p, tap.body), &since, pinfo);
   return TAP_PACKET_REDRAW;
 }

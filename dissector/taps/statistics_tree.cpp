@@ -83,6 +83,7 @@ void count_frame(stats_tree* st, const FrameTap& tap, packet_info* pinfo) {
 
 tap_packet_status packet(stats_tree* st, packet_info* pinfo, epan_dissect_t*, const void* data, tap_flags_t) {
   const auto& tap = *static_cast<const FrameTap*>(data);
+  if (!counts_for(st, *tap.pdu, pinfo)) return TAP_PACKET_DONT_REDRAW;
   switch (tap.pdu->kind) {
     case Pdu::Kind::request:
     case Pdu::Kind::response:
@@ -101,15 +102,13 @@ tap_packet_status packet(stats_tree* st, packet_info* pinfo, epan_dissect_t*, co
   return TAP_PACKET_REDRAW;
 }
 
-// Branches come with what they count. Wireshark's window calls these without a look whether they are there.
-void init(stats_tree*) noexcept {}
-void cleanup(stats_tree*) noexcept {}
+void reset_tree(stats_tree* st) noexcept { begin_counting(st); }
 
 }  // namespace
 
 void register_statistics_tree() {
   constexpr guint most_first = (ST_SORT_COL_COUNT << ST_FLG_SRTCOL_SHIFT) | ST_FLG_SORT_DESC;
-  stats_tree_register_plugin("kparse", "kparse", "Kafka (kparse)", most_first, guarded<packet>, init, cleanup);
+  stats_tree_register_plugin("kparse", "kparse", "Kafka (kparse)", most_first, guarded<packet>, reset_tree, reset_tree);
 }
 
 }  // namespace kparse::dissector

@@ -6,6 +6,7 @@
 #include "protocol/decode/cut_records.h"
 #include "kparse/api_key.h"
 #include "kparse/record_walk.h"
+#include "open_capture.h"
 
 namespace kparse::dissector {
 
@@ -35,6 +36,7 @@ void Summary::clear() noexcept {
   apis_.clear();
   open_.clear();
   connections_.clear();
+  begin_counting(this);
   lossy_.clear();
 }
 
@@ -123,7 +125,8 @@ void Summary::body(const FrameTap& tap, packet_info* pinfo) {
 
 void Summary::frame(const FrameTap& tap, packet_info* pinfo) {
   const Pdu& p = *tap.pdu;
-  const unsigned stream = stream_of(pinfo);
+  if (!counts_for(this, p, pinfo)) return;
+  const unsigned stream = capture()->nat_copies.original_of(stream_of(pinfo));
   switch (p.kind) {
     case Pdu::Kind::request:
       request(p, pinfo);

@@ -12,6 +12,7 @@ from lua_case import ROOT, LuaCase, main
 
 REORDER = ("-o", "tcp.reassemble_out_of_order:TRUE")
 NO_ANALYSIS = ("-o", "tcp.analyze_sequence_numbers:FALSE")
+NO_REASSEMBLY = ("-o", "tcp.desegment_tcp_streams:FALSE")
 NO_WARNINGS = ("-o", "kparse.loss_warnings:FALSE")
 LOSSES = "kparse.bytesLost || kparse.resync || kparse.segmentSkipped"
 FIN, SYN, ACK, DATA = 0x01, 0x02, 0x10, 0x18
@@ -141,13 +142,14 @@ class Order(LuaCase):
             disorder(rng, connection)
             frames, expected = frames + connection.frames(), expected + keys
         # TCP tells late segments from retransmissions by their delay.
-        for microseconds, options in (10, ()), (20000, ()), (10, REORDER), (10, NO_ANALYSIS):
+        for microseconds, options in (10, ()), (20000, ()), (10, REORDER), (10, NO_ANALYSIS), (10, NO_REASSEMBLY):
             with self.subTest(microseconds=microseconds, options=options):
                 self.write(frames, microseconds)
                 found = Counter(self.keys("-2", *options))
                 self.assertEqual(set(found), set(expected))
                 self.assertEqual([key for key, count in found.items() if count > 1], [])
                 self.assertEqual(self.shark.read(self.path, "-2", "-Y", LOSSES, *options), "")
+                self.assertEqual([key for key, count in Counter(self.keys(*options)).items() if count > 1], [])
 
     def test_one_pass_is_enough_and_gives_no_false_notice(self):
         for order in [1, 0, 2, 3, 4, 5], [0, 1, 4, 5, 2, 3], [5, 4, 3, 2, 1, 0], [0, 2, 1, 3, 3, 0, 5, 4]:
@@ -181,6 +183,31 @@ class Order(LuaCase):
         self.write(connection.frames())
         self.assertEqual(self.shark.values(self.path, "kparse.list.place", "-2"), [f"orders-0@{n}" for n in range(3)])
         self.assertNotRegex(self.shark.read(self.path, "-V"), "\nData \\(|Lua Error")
+
+    def test_a_response_before_its_request_counts_in_the_statistics(self):
+        connection = Connection([fetch(n, f"k{n}", b"v") for n in range(3)], lambda: 1448)
+        connection.segments[2:4] = connection.segments[3], connection.segments[2]
+        self.write(connection.frames())
+        self.assertEqual(len(self.keys("-2")), 3)
+        self.assertNotIn("Lua Error", self.shark.read(self.path, "-V", "-z", "kparse_headers,tree"))
+        self.assertRegex(self.shark.read(self.path, "-2", "-q", "-z", "kparse_headers,tree"), "\nRecords +3 ")
+
+    def test_a_message_may_be_cut_at_any_byte(self):
+        pcap = craft.Pcap(self.path)
+        for number in range(len(produce(0, "k", b"v")[0])):
+            for side, message in enumerate(produce(number, "k", b"v")):
+                pcap.packet(side, message, cut=min(number, len(message)))
+        pcap.close()
+        self.assertIn("Produce", self.shark.values(self.path, "kparse.api", "-2"))
+        self.assertNotIn("Lua Error", self.shark.read(self.path, "-V"))
+
+    def test_a_late_response_that_another_dissector_takes_is_reported(self):
+        """Only one direction is captured, and 5672 is the port of AMQP."""
+        exchanges = [(b"", b"\xff" * 100)] * 200 + [fetch(7, "k", b"v")]
+        connection = Connection(exchanges, lambda: 1448, client_port=5672, port=29092)
+        connection.handshake, connection.segments = [], [one for one in connection.segments if one[0] == 1]
+        self.write(connection.frames())
+        self.assertRegex(self.notices()[0], "packet 201: .*may be missing")
 
     def test_a_read_filter_moves_no_record_to_another_packet(self):
         first = self.three_messages([0, 1, 3, 2, 4, 5]).frames()

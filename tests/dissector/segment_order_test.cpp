@@ -134,6 +134,27 @@ TEST(SegmentOrder, AHoleThatNobodyAcknowledgesWaitsLonger) {
   EXPECT_EQ(f.stream.text, "abc__fgh");
 }
 
+TEST(SegmentOrder, AHoleStaysOpenWhileThePeerAsksForIt) {
+  Feed f;
+  f.add(1, "abc");
+  f.add(6, "fgh");
+  for (int i = 0; i < 5000; ++i) {
+    f.order.acknowledged(0, 4, {});
+    f.pass(1, true, 4);
+  }
+  f.add(4, "de");
+  EXPECT_EQ(f.stream.text, "abcdefgh");
+}
+
+TEST(SegmentOrder, WithoutAcknowledgementsARetransmissionHasItsTime) {
+  Feed f;
+  f.add(1, "abc");
+  f.add(6, "fgh");
+  for (int i = 0; i < 5000; ++i) f.order.check({.time_ns = 300'000'000}, {false, false}, {0, 0});
+  f.add(4, "de");
+  EXPECT_EQ(f.stream.text, "abcdefgh");
+}
+
 TEST(SegmentOrder, BytesBehindALostHoleKeepTheirTime) {
   Feed f;
   f.add(1, "abc");

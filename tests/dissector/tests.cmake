@@ -19,11 +19,13 @@ if(TARGET kparse_command AND Python3_FOUND AND NOT KPARSE_SANITIZE)
   foreach(test finding greeting lua lua_guesses lua_order lua_fields lua_records lua_fuzz lua_headers lua_links credentials fate info)
     add_test(NAME wireshark_${test} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/${test}_test.py)
   endforeach()
+  add_test(NAME wireshark_settings COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/settings_test.py Quick)
+  add_test(NAME wireshark_settings_wide COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/settings_test.py Wide)
   add_test(NAME wireshark_finding_briefly COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/finding_test.py
     -k taken_back -k reload -k keeps_its -k no_setting -k labels -k before_a_cut)
   add_test(NAME wireshark_lua_each_field COMMAND ${CMAKE_COMMAND} -E env KPARSE_ALL_FIELDS=1
     ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_LIST_DIR}/lua_fields_test.py -k one_field)
-  set_tests_properties(wireshark_finding wireshark_finding_briefly
+  set_tests_properties(wireshark_settings wireshark_settings_wide wireshark_finding wireshark_finding_briefly
     wireshark_lua wireshark_lua_order wireshark_lua_fields wireshark_lua_records wireshark_lua_fuzz wireshark_lua_each_field
     wireshark_lua_headers wireshark_lua_links wireshark_credentials wireshark_greeting wireshark_lua_guesses wireshark_fate wireshark_info
     PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900 ENVIRONMENT
