@@ -171,11 +171,21 @@ local function add_time(tree, field, alias, tvb, at)
   items.hidden_time(tree, alias, tvb, at, 8)
 end
 
+local CRC_REMARKS = { [0] = " [incorrect]", " [correct]", " [unverified]" }
+
+local function add_crc(batch, tree, tvb, at)
+  local status = batch.is_crc_right == nil and 2 or batch.is_crc_right and 1 or 0
+  local item = add(tree, fields.batch_crc, tvb, at, 4)
+  if item and items.visible then item:append_text(CRC_REMARKS[status]) end
+  hidden(tree, fields.batch_crc_status, tvb, at, 4, status)
+end
+
 -- Returns the item of the record count.
 local function add_batch_header(batch, tree, tvb, at)
   with_alias(tree, fields.batch_partitionLeaderEpoch, legacy.leader_epoch, tvb, at + 12, 4)
   with_alias(tree, fields.batch_magic, legacy.message_magic, tvb, at + 16, 1)
-  with_alias(tree, fields.batch_crc, legacy.batch_crc, tvb, at + 17, 4)
+  hidden(tree, legacy.batch_crc, tvb, at + 17, 4)
+  add_crc(batch, tree, tvb, at + 17)
   add_attributes(batch, tree, tvb, at + 21, 2)
   with_alias(tree, fields.batch_lastOffsetDelta, legacy.batch_last_offset_delta, tvb, at + 23, 4)
   add_time(tree, fields.batch_baseTimestamp, legacy.batch_first_timestamp, tvb, at + 27)
@@ -198,7 +208,7 @@ function batch_items.add_message_aliases(tree, tvb, at, magic)
 end
 
 local function add_message_header(batch, tree, tvb, at)
-  add(tree, fields.batch_crc, tvb, at + 12, 4)
+  add_crc(batch, tree, tvb, at + 12)
   add(tree, fields.batch_magic, tvb, at + 16, 1)
   add_attributes(batch, tree, tvb, at + 17, 1)
   batch_items.add_message_aliases(tree, tvb, at, batch.magic)
@@ -209,9 +219,12 @@ end
 
 local function label_of(batch, index)
   local label = "Batch [" .. index .. "]"
-  if not batch.readable or batch.magic < 2 then return label end
-  return ("%s: %s, %s%s"):format(label, bytes.plural(batch.count, "record"),
-    fields.codecs[batch.codec] or "unknown codec", batch.cut and ", cut, unverified" or "")
+  if batch.readable and batch.magic == 2 then
+    label = ("%s: %s, %s"):format(label, bytes.plural(batch.count, "record"),
+      fields.codecs[batch.codec] or "unknown codec")
+  end
+  return label .. ((batch.is_crc_right == false or batch.has_wrong_inner_crc) and ", bad CRC" or "")
+    .. (batch.aborted and ", aborted" or "") .. (batch.cut and ", cut, unverified" or "")
 end
 
 -- Returns the tree for the batch's records, and the item of their count.
@@ -457,7 +470,7 @@ local function read_array(message, tree, row, scope)
     fail(("%s has %.0f elements, but only %.0f bytes are left"):format(row.label, count, left), nil, "bad_array_length")
   end
   local item = items.any and add(tree, steps and row.field or fields.array, message.tvb, start, 0, steps and count)
-  if item then tree = set_text(item, row.label, ": ", count < 0 and "null" or count) end
+  if item then tree = set_text(item, row.label, ": ", count < 0 and "null" or bytes.plural(count, "item")) end
   if count < 0 and not row.is_nullable then values.remark_on_null(message, tree, row) end
   local list = scope.steps and { count = count }
   if list then scope[row] = list end
@@ -948,7 +961,7 @@ function bytes.is_printable(data)
   return not data:find("[\t\n\r]") and bytes.is_text(data)
 end
 
-local REPLACEMENT, SYMBOL_FOR_NUL = "\239\191\189", "\226\144\128"
+local REPLACEMENT = "\239\191\189"
 
 -- `run` is a byte above 127 with the continuation bytes after it. The start of a cut character counts as one.
 local function repaired(run)
@@ -962,16 +975,22 @@ function bytes.as_utf8(data)
   return is_utf8(data) and data or (data:gsub("[\128-\255][\128-\191]*", repaired))
 end
 
--- For a string field, which must be UTF-8 and would end at a zero byte.
+local function picture_of(control)
+  return "\226\144" .. string.char(128 + math.min(byte(control), 33))
+end
+
+-- For a string field: text with nothing that a terminal obeys but tabs and line breaks. Other control characters of
+-- ASCII become their pictures, such as U+241B for ESC. Those of C1 and invalid UTF-8 become U+FFFD.
 bytes.clean = bytes.cached(function(data)
-  if data:match("^[\1-\127]*()") > #data then return data end
-  return (bytes.as_utf8(data):gsub("\0", SYMBOL_FOR_NUL))
+  if data:match("^[ -~]*()") > #data then return data end
+  return (bytes.as_utf8(data):gsub("[\0-\8\11\12\14-\31\127]", picture_of):gsub("\194[\128-\159]", REPLACEMENT))
 end)
 
--- Writes the control characters of clean text as \xNN.
+local ESCAPES = { ["\t"] = "\\t", ["\n"] = "\\n", ["\r"] = "\\r" }
+
+-- Puts text on one line.
 function bytes.escaped(text)
-  local function escape(found) return "\\x" .. Struct.tohex(found, true, "\\x") end
-  return (text:gsub("[\0-\31\127]", escape):gsub("\194[\128-\159]", escape))
+  return (text:gsub("[\t\n\r]", ESCAPES))
 end
 
 function bytes.plural(count, noun)
@@ -989,7 +1008,7 @@ function bytes.shown(data, most)
   if data == "" then return "(empty)" end
   local start = #data > most and bytes.first_characters(data, most) or data
   if not bytes.is_text(start) then return bytes.plural(#data, "byte") end
-  return start:gsub("[\t\n\r]", { ["\t"] = "\\t", ["\n"] = "\\n", ["\r"] = "\\r" }) .. (#start < #data and "…" or "")
+  return bytes.escaped(start) .. (#start < #data and "…" or "")
 end
 
 -- The same for a key or a value, whose text must not pass for null or for no bytes.
@@ -1003,10 +1022,13 @@ function bytes.label(data, most)
   return "0x" .. Struct.tohex(data:sub(1, floor(most / 2)), true) .. (2 * #data > most and "…" or "") .. " (binary)"
 end
 
+function bytes.name_label(name)
+  return name == "" and "" or bytes.shown(bytes.clean(name), 100)
+end
+
 -- With a short prefix, it fits Wireshark's labels of 240 bytes.
 function bytes.header_label(name, value)
-  if not bytes.is_text(name) then name = bytes.escaped(bytes.clean(name)) end
-  local start = (name == "" and "" or bytes.shown(name, 100)) .. ": "
+  local start = bytes.name_label(name) .. ": "
   return start .. bytes.label(value, math.max(210 - #start, 20))
 end
 
@@ -1519,17 +1541,35 @@ local crc = { OF_MESSAGES = 0xedb88320, OF_BATCHES = 0x82f63b78 }
 
 local tables = {}
 
--- Whether the four bytes at `at` are the CRC of those from there to `stop`. `polynomial` is one of the two above.
-function crc.is_right(data, at, stop, polynomial)
-  local xor, shift, known = bit.bxor, bit.rshift, tables[polynomial] or {}
-  for i = #known + 1, 256 do
-    local value = i - 1
-    for _ = 1, 8 do value = xor(shift(value, 1), value % 2 * polynomial) end
-    known[i] = value
+-- tables[n][b] is what the byte b adds to the CRC if n - 1 bytes follow it.
+local function tables_for(polynomial)
+  local xor, shift, made = bit.bxor, bit.rshift, {}
+  for n = 1, 16 do
+    made[n] = {}
+    for b = 0, 255 do
+      local value = n == 1 and b or made[n - 1][b]
+      for _ = 1, 8 do value = xor(shift(value, 1), value % 2 * polynomial) end
+      made[n][b] = value
+    end
   end
-  tables[polynomial] = known
-  local sum = -1
-  for i = at + 5, stop do sum = xor(known[xor(sum, byte(data, i)) % 256 + 1], shift(sum, 8)) end
+  tables[polynomial] = made
+  return made
+end
+
+-- Whether the four bytes at `at` are the CRC of those from there to `stop`. `polynomial` is one of the two above.
+-- Calls take most of the time, so each step reads 16 bytes.
+function crc.is_right(data, at, stop, polynomial)
+  local t1, t2, t3, t4, t5, t6, t7, t8, t9, t10, t11, t12, t13, t14, t15, t16
+    = table.unpack(tables[polynomial] or tables_for(polynomial))
+  local xor, sum, rest = bit.bxor, -1, stop - (stop - at - 4) % 16
+  for from = at + 5, rest, 16 do
+    local a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p = byte(data, from, from + 15)
+    local word = xor(sum, ((d * 256 + c) * 256 + b) * 256 + a) % 4294967296
+    local one, two, three = word % 256, word % 65536, word % 16777216
+    sum = xor(t16[one], t15[(two - one) / 256], t14[(three - two) / 65536], t13[(word - three) / 16777216], t12[e],
+      t11[f], t10[g], t9[h], t8[i], t7[j], t6[k], t5[l], t4[m], t3[n], t2[o], t1[p])
+  end
+  for from = rest + 1, stop do sum = xor(t1[xor(sum, byte(data, from)) % 256], bit.rshift(sum, 8)) end
   return bit.tobit(bit.bnot(sum)) == bytes.int32(data, at)
 end
 
@@ -2251,7 +2291,6 @@ local fate = {}
 local IN_DOUBT = { UNKNOWN_SERVER_ERROR = true, REQUEST_TIMED_OUT = true, NETWORK_EXCEPTION = true,
   NOT_ENOUGH_REPLICAS_AFTER_APPEND = true, KAFKA_STORAGE_ERROR = true, DUPLICATE_SEQUENCE_NUMBER = true }
 local OF_OUTCOME = { committed = "stored", aborted = "aborted" }
-local COUNTS = { stored = true, delivered = true, unknown = true }
 
 -- `code` is the error code of a Produce response, or nil without one.
 function fate.is_in_doubt(code, has_offset)
@@ -2292,10 +2331,6 @@ function fate.of(evidence, offset)
   if evidence.is_damaged then return "damaged" end
   if source == "fetch" then return when_fetched(evidence, offset) end
   return source == "share_fetch" and when_shared(evidence, offset) or "unknown"
-end
-
-function fate.counts(word)
-  return COUNTS[word]
 end
 
 -- The name of the Produce response's error, or else its number. It is nil without an error.
@@ -2589,6 +2624,8 @@ for _, row in ipairs({
   { "batch.maxTimestamp", "Max Timestamp", "INT64" }, { "batch.producerId", "Producer ID", "INT64" },
   { "batch.producerEpoch", "Producer Epoch", "INT16" }, { "batch.baseSequence", "Base Sequence", "INT32" },
   { "batch.count", "Record Count", "INT32" }, { "batch.partial", "Partial Batch", "UINT32" },
+  { "batch.crc.status", "CRC Status", "UINT8", { [0] = "Bad", "Good", "Unverified" } },
+  { "batch.crcBad", "The batch's CRC is wrong", "NONE" }, -- Lua can see a filter on a field, but not on an expert item.
   { "batch.framing", "Framing", "STRING" }, { "batch.data", "Data", "BYTES" }, { "xerial.magic", "Magic", "BYTES" },
   { "xerial.version", "Version", "UINT32" }, { "xerial.compat", "Compatible Version", "UINT32" },
   { "xerial.block.length", "Block Length", "UINT32" }, { "snappy.size", "Content Size", "UINT32" },
@@ -2602,13 +2639,14 @@ for _, row in ipairs({
   { "record.follower", "Fetched by a Follower", "BOOLEAN" },
   { "record.header.decoded", "Decoded Header", "STRING" }, { "record.header.value.decoded", "Decoded Value", "STRING" },
   { "record.header.value.number", "Number", "INT64" }, { "record.header.value.notOfType", "Not of Type", "STRING" },
-  { "record.convention", "Convention", "STRING" },
+  { "record.value.field", "Field", "STRING" }, { "record.convention", "Convention", "STRING" },
   { "record.keyLength", "Key Length", "INT32" }, { "record.valueLength", "Value Length", "INT32" },
   { "record.json", "Record as JSON", "STRING" }, { "record.assignedOffset", "Assigned Offset", "INT64" },
   { "record.producedIn", "Produced In", "FRAMENUM", frametype.NONE },
   { "record.fetchedIn", "Fetched In", "FRAMENUM", frametype.NONE },
   { "record.delay", "Produce-to-Fetch Delay", "RELATIVE_TIME" },
 
+  { "key", "Key", "STRING" }, { "value", "Value", "STRING" }, { "header", "Header", "STRING" },
   { "list", "Records", "NONE" }, { "list.record", "Record", "NONE" }, { "list.key", "Key", "STRING" },
   { "list.header", "Header", "STRING",
     description = "Any header. For a column or filter of only this one, add it in Tools > Kafka Header Fields" },
@@ -3395,6 +3433,7 @@ function modules.header_fields()
 local bytes = require("bytes")
 local fields = require("fields")
 local records = require("records")
+local settings = require("settings")
 
 local FILE = "kparse_header_fields"
 -- As in the plugin's header_field_names.h.
@@ -3456,7 +3495,7 @@ if gui_enabled() then
   register_menu("Kafka Header Fields", function() open_dialog(saved) end, MENU_TOOLS_UNSORTED)
 end
 
--- Lua is not told which profile is in use. Only Linux has the command line in a file.
+-- Lua is not told which profile is in use.
 local folders, profiles = { Dir.personal_config_path("") }, Dir.personal_config_path("profiles")
 if Dir.exists(profiles) then
   for profile in Dir.open(profiles) do
@@ -3464,7 +3503,7 @@ if Dir.exists(profiles) then
     read_names(folders[#folders] .. "/" .. FILE, names)
   end
 end
-local filters = { contents("/proc/self/cmdline") }
+local filters = { settings.command_line }
 for _, folder in ipairs(folders) do
   for _, file in ipairs(FILES_WITH_FILTERS) do filters[#filters + 1] = contents(folder .. "/" .. file) end
 end
@@ -3481,14 +3520,14 @@ end
 end
 
 function modules.header_items()
--- The items of a record's headers. The fields of the body keep a typed header's bytes, and the labels and the list have
--- its decoded value.
+-- The items of a record's headers. The fields kparse.record.header.* keep a typed header's bytes, and its row has the
+-- decoded value.
 local bytes = require("bytes")
 local credentials = require("credentials")
 local fields = require("fields")
 local items = require("items")
 local legacy = require("legacy")
-local record_list = require("record_list")
+local record_encoding = require("record_encoding")
 local records = require("records")
 local secrets = require("secrets")
 local typed_headers = require("typed_headers")
@@ -3496,11 +3535,11 @@ require("header_fields")
 local generated, hidden, content, text_or_hex = items.generated, items.hidden, records.content, bytes.text_or_hex
 local header_items = {}
 
-local HEADERS_IN_LABEL = 3
 local VALUE = items.part_of("Value", fields.record_header_value, fields.record_header_value_text, legacy.header_value,
   fields.record_header_null)
 local NAME = { fields.record_header_name, legacy.header_key }
 local PAIR = { fields.record_header, legacy.header }
+local DECODED_PAIR = { fields.header, fields.list_header }
 local TYPED = { fields.record_header_decoded, fields.record_header_value_decoded, fields.record_header_value_number,
   fields.record_header_value_notOfType }
 local OWN = fields.starting_with({ "kparse.header." })
@@ -3509,18 +3548,22 @@ local OWN = fields.starting_with({ "kparse.header." })
 local wants = {}
 
 -- Returns whether any do.
-function header_items.prepare(message)
+function header_items.prepare()
   local wanted = items.wanted
   wants.name, wants.value, wants.pair, wants.typed = wanted[NAME], wanted[VALUE], wanted[PAIR], wanted[TYPED]
-  wants.listed = message.list and wanted[fields.list_header]
+  wants.decoded_pair = wanted[DECODED_PAIR]
   wants.content = wants.value or wants.pair or wants.typed
-  return wants.content or wants.name or wants.listed or wanted[fields.of_listed_headers] or wanted[OWN]
+  return wants.content or wants.name or wants.decoded_pair or wanted[fields.of_listed_headers] or wanted[OWN]
 end
 
-local function append_to_label(row, index, count, name, value)
-  local ending = index == count and "]" or index == HEADERS_IN_LABEL and ", …]" or ""
-  items.append_label(row, (index == 1 and " [" or ", ") .. bytes.shown(name, 30) .. "=" .. bytes.summary(value, 30)
-    .. ending)
+-- Returns it if it is visible. It is the header's own field if there is one. `value` is the decoded one.
+local function add_row(tree, tvb, at, size, name, value)
+  local own, text = fields.listed_headers[name], value and text_or_hex(value)
+  local pair = wants.decoded_pair and bytes.clean(name) .. ": " .. (text or "null")
+  local row = items.add(tree, own or fields.list_header, tvb, at, size, own and (text or "") or pair)
+  if own then items.synonym(tree, fields.list_header, tvb, at, size, pair) end
+  items.synonym(tree, fields.header, tvb, at, size, pair)
+  return row and items.visible and row:set_text("Header " .. bytes.header_label(name, value))
 end
 
 -- The last three arguments are the results of typed_headers.read().
@@ -3529,19 +3572,26 @@ local function add_typed(tree, tvb, at, size, name, decoded, integer, user_type)
     return user_type and generated(tree, fields.record_header_value_notOfType, tvb, at, size, user_type)
   end
   local text = text_or_hex(decoded)
-  generated(tree, fields.record_header_value_decoded, tvb, at, size, text)
+  hidden(tree, fields.record_header_value_decoded, tvb, at, size, text)
   if integer then hidden(tree, fields.record_header_value_number, tvb, at, size, integer) end
   hidden(tree, fields.record_header_decoded, tvb, at, size, bytes.clean(name) .. ": " .. text)
 end
 
+local function add_name(tree, tvb, at, size, name)
+  name = bytes.clean(name)
+  for i = 1, #NAME do
+    if items.wanted[NAME[i]] then hidden(tree, NAME[i], tvb, at, size, name) end
+  end
+end
+
 -- A filter on the field of one header costs the other headers only the comparison of their names.
-function header_items.add(message, batch, record, row)
+function header_items.add(batch, record, row, shows_encoding)
   local data, tvb, at, wanted = batch.data, batch.tvb, record.headers_at, items.wanted
   for index = 1, record.headers do
     local stop, name_at, name_size, value_at, value_size = records.read_header(data, at, record.stop)
     local name, tree = data:sub(name_at + 1, name_at + name_size), row
     local own, listed = fields.headers[name], fields.listed_headers[name]
-    own, listed = own and wanted[own] and own, wants.listed or listed and message.list and wanted[listed]
+    own, listed = own and wanted[own] and own, wants.decoded_pair or listed and wanted[listed]
     local value = (wants.content or own or listed) and content(data, value_at, value_size)
     local is_secret, after = value and secrets.is_secret_header(batch, name, value), stop
     -- Some outputs print all bytes that an item covers.
@@ -3551,30 +3601,34 @@ function header_items.add(message, batch, record, row)
     if (wants.typed or own or listed) and not is_secret then
       decoded, integer, user_type = typed_headers.read(batch, record, name, value)
     end
+    if listed then tree = add_row(row, tvb, at, stop - at, name, decoded or value) or row end
+    if items.visible then
+      local summary = bytes.shown(name, 40) .. "=" .. bytes.summary(decoded or value, 56)
+      items.append_label(row, (index == 1 and " · " or ", ") .. summary)
+      if shows_encoding then record_encoding.add_header(tree, batch, at, stop, value) end
+    end
     if wants.pair then
       local pair = bytes.clean(name) .. ": " .. (text or "null")
-      local item = items.with_alias(row, fields.record_header, legacy.header, tvb, at, stop - at, pair)
-      if item and items.visible then item:set_text("Header: " .. bytes.header_label(name, decoded or value)) end
-      tree = item or row
+      hidden(tree, fields.record_header, tvb, at, stop - at, pair)
+      hidden(tree, legacy.header, tvb, at, stop - at, pair)
     end
-    if own then generated(tree, own, tvb, value_at, stop - value_at, text or "") end
-    if wants.name then
-      items.with_alias(tree, fields.record_header_name, legacy.header_key, tvb, name_at, name_size, bytes.clean(name))
+    if own then
+      -- Other headers can be made a column by their own row.
+      local add = fields.listed_headers[name] and hidden or generated
+      add(tree, own, tvb, value_at, stop - value_at, text or "")
+      if decoded and decoded ~= value then add(tree, own, tvb, value_at, value_size, text_or_hex(decoded)) end
     end
-    if wants.value and is_secret then
-      items.redacted_content(tree, VALUE, tvb, value_at, value)
-    elseif wants.value then
-      items.content(tree, VALUE, tvb, value_at, value)
+    if wants.name then add_name(tree, tvb, name_at, name_size, name) end
+    if wants.value then
+      hidden(tree, legacy.header_value, tvb, value_at, stop - value_at)
+      local _, text_item = items.content(tree, VALUE, tvb, value_at, value, is_secret)
+      -- Without a field of its own, the header's row cannot copy its value alone.
+      if text_item and items.visible and not (fields.listed_headers[name] or shows_encoding) then
+        text_item:set_hidden(false):set_text("Value: " .. bytes.label(value, 200))
+      end
       if not value then hidden(tree, fields.record_header_null, tvb, at, stop - at, bytes.clean(name)) end
     end
     if wants.typed then add_typed(tree, tvb, value_at, value_size, name, decoded, integer, user_type) end
-    if own and decoded and decoded ~= value then
-      generated(tree, own, tvb, value_at, value_size, text_or_hex(decoded))
-    end
-    if items.visible and index <= HEADERS_IN_LABEL then
-      append_to_label(row, index, record.headers, name, decoded or value)
-    end
-    if listed then record_list.header(message.list, tvb(at, stop - at), name, decoded or value) end
     at = after
   end
 end
@@ -4056,8 +4110,10 @@ local items = {}
 -- Wireshark gives up on a packet at a million items.
 local MOST_ITEMS, SPARE_ITEMS = 900000, 100000
 local root, count, visible, wanted, own_dissector
--- The method of a tree. Looking it up takes as long as calling it.
-local referenced
+-- The methods of a tree. Looking one up takes as long as calling it.
+local referenced, add_item
+-- The answers of referenced(), while the first pass goes on. A new filter starts another pass, which discards them.
+local kept_answers
 
 local NOTHING = {}
 local NO_TREE = setmetatable({}, { __index = function() return function() end end })
@@ -4078,20 +4134,25 @@ end }
 
 -- Starts a packet. `items.wanted[field]` then says whether a field, or any in a list of fields, is worth its cost.
 -- `items.any` is false if none is. The packet has `used` so many items already.
-function items.begin(tree, used)
-  own_dissector, referenced = own_dissector or Dissector.get("kparse"), referenced or tree.referenced
+function items.begin(tree, used, is_first_pass)
+  if not own_dissector then own_dissector, referenced, add_item = Dissector.get("kparse"), tree.referenced, tree.add end
   root, count, visible = tree, used, tree.visible
-  wanted = visible and EVERYTHING or referenced(tree, own_dissector) and setmetatable({}, REFERENCED) or NOTHING
-  items.root, items.visible, items.wanted, items.any, items.in_lists = tree, visible, wanted, wanted ~= NOTHING, 0
+  wanted = visible and EVERYTHING or referenced(tree, own_dissector)
+    and (is_first_pass and kept_answers or setmetatable({}, REFERENCED)) or NOTHING
+  kept_answers = is_first_pass and not visible and wanted ~= NOTHING and wanted
+  items.root, items.visible, items.wanted, items.any = tree, visible, wanted, wanted ~= NOTHING
+end
+
+function items.reset()
+  kept_answers = nil
 end
 
 -- Runs task(tree) with a tree that discards everything.
 function items.without_tree(task)
-  local tree, used, in_lists = root, count, items.in_lists
+  local tree, used = root, count
   visible, wanted, items.root, items.visible, items.wanted, items.any = false, NOTHING, NO_TREE, false, NOTHING, false
   task(NO_TREE)
   items.begin(tree, used)
-  items.in_lists = in_lists
 end
 
 local function has_room(tree)
@@ -4122,8 +4183,8 @@ end
 -- Returns the item, or nil. Without a `value`, Wireshark reads it from the bytes.
 local function add(tree, field, tvb, at, size, value)
   if not (tree and wanted[field] and has_room(tree)) then return nil end
-  if value == nil then return tree:add(field, tvb(at, size)) end
-  return tree:add(field, tvb(at, size), value)
+  if value == nil then return add_item(tree, field, tvb(at, size)) end
+  return add_item(tree, field, tvb(at, size), value)
 end
 items.add = add
 
@@ -4138,6 +4199,11 @@ local function hidden(tree, field, tvb, at, size, value)
   return item and visible and item:set_hidden() or item
 end
 items.hidden = hidden
+
+-- The same for a field that only repeats another one, which the GUI's packet details do not need.
+function items.synonym(tree, field, tvb, at, size, value)
+  if wanted[field] and items.is_filtered() then hidden(tree, field, tvb, at, size, value) end
+end
 
 -- Adds an item, and a hidden one of a kafka.* field with the same bytes and value.
 function items.with_alias(tree, field, alias, tvb, at, size, value)
@@ -4218,30 +4284,18 @@ function items.append_time(item, ms)
 end
 
 -- For items.content(). It is also the list of its fields.
-function items.part_of(label, bytes_field, text_field, alias, other)
-  return { bytes_field, text_field, alias, other, label = label, bytes = bytes_field, text = text_field, alias = alias }
+function items.part_of(label, bytes_field, text_field, ...)
+  return { label = label, bytes = bytes_field, text = text_field, bytes_field, text_field, ... }
 end
 
--- A key or value of a record or header, or nil for null. `part` has the `label`, and the fields for the `bytes`, the
--- `text` and the `alias`. Returns the item of the bytes, and that of the text.
-function items.content(tree, part, tvb, at, data)
-  hidden(tree, part.alias, tvb, at, data and #data or 0)
-  if not data then return items.absent(tree, part.bytes, tvb, at, part.label, "null") end
-  local twin = wanted[part.text] and bytes.is_text(data) and add(tree, part.text, tvb, at, #data, data)
-  local item = add(tree, part.bytes, tvb, at, #data)
-  if item and twin and visible then
-    local label = part.label .. ": " .. bytes.summary(data, 200)
-    twin:set_text(label)
-    item:set_text(label):set_hidden()
-  end
-  return item, twin
-end
-
--- The same for content whose bytes must not be covered. Only its text field gets `text`.
-function items.redacted_content(tree, part, tvb, at, text)
-  hidden(tree, part.alias, tvb, at, 0)
-  local item = items.absent(tree, part.bytes, tvb, at, part.label, bytes.summary(text, 200))
-  items.show_instead(item, hidden(tree, part.text, tvb, at, 0, text))
+-- The hidden items of a key or value of a record or header. `data` is nil for null. If it `is_masked`, the
+-- bytes must not be covered, and only the text field has a value. Returns the items of both.
+function items.content(tree, part, tvb, at, data, is_masked)
+  local size = data and not is_masked and #data or 0
+  local text_item = data and wanted[part.text] and bytes.is_text(data) and hidden(tree, part.text, tvb, at, size, data)
+  local item = hidden(tree, part.bytes, tvb, at, size)
+  if item and (is_masked or not data) then items.set_text(item, part.label, ": ", bytes.summary(data, 200)) end
+  return item, text_item
 end
 
 return items
@@ -4253,7 +4307,7 @@ function modules.json_check()
 local bytes = require("bytes")
 local json_check = {}
 
-local MOST_LEVELS, MOST_PATH_BYTES, ITEMS_PER_MEMBER = 16, 1024, 8
+local MOST_LEVELS, MOST_PATH_BYTES, ITEMS_PER_MEMBER = 16, 1024, 9
 local WORDS = { ["true"] = true, ["false"] = true, null = true }
 
 -- For each state, the tokens that may follow and the states after them. "scalar" is a number or a word.
@@ -4395,6 +4449,107 @@ end
 return json_members
 end
 
+function modules.json_rows()
+-- One row for each member of a well-formed JSON value, where Wireshark's dissector takes up to six. The field's value
+-- is "path.to.member: value", as in json_tree.cpp of the plugin. Indexes count from 1.
+local bytes = require("bytes")
+local fields = require("fields")
+local items = require("items")
+local json_check = require("json_check")
+local char, floor = string.char, math.floor
+local json_rows = {}
+
+local MOST_ROWS, LONGEST_PATH = 20000, 511
+local UNESCAPED = { b = "\b", f = "\f", n = "\n", r = "\r", t = "\t" }
+local CLOSING = { ["{"] = "}", ["["] = "]" }
+
+local function utf8_of(code)
+  if code < 128 then return char(code) end
+  if code >= 0xd800 and code < 0xe000 then code = 0xfffd end
+  local text, lead = "", 128
+  repeat
+    text, code, lead = char(128 + code % 64) .. text, floor(code / 64), lead / 2
+  until code < lead / 2
+  return char(floor(256 - lead + code)) .. text
+end
+
+-- Returns the text of the string that begins at `first`, and the index of its closing quotation mark.
+local function read_string(text, first)
+  local last, parts, at = json_check.read_string(text, first), {}, first + 1
+  while true do
+    local stop = text:match('^[^"\\]*()', at)
+    parts[#parts + 1] = text:sub(at, stop - 1)
+    if stop == last then return bytes.clean(table.concat(parts)), last end
+    local letter = text:sub(stop + 1, stop + 1)
+    local part
+    if letter == "u" then
+      local code = tonumber(text:sub(stop + 2, stop + 5), 16)
+      local low = code >= 0xd800 and code < 0xdc00 and text:match("^\\u([dD][c-fC-F]%x%x)", stop + 6)
+      part, at = utf8_of(low and (code - 0xd7c0) * 1024 + tonumber(low, 16) - 0xdc00 or code), stop + (low and 12 or 6)
+    else
+      part, at = UNESCAPED[letter] or letter, stop + 2
+    end
+    parts[#parts + 1] = part
+  end
+end
+
+-- Returns the index of the first byte after `at` that is no blank or separator, and that byte.
+local function next_token(text, at)
+  return text:match("^[ \t\r\n,:]*()(.)", at + 1)
+end
+
+local add_members
+
+-- These two return the index of the last byte that they have read, or nil at the limit.
+local function add_value(json, tree, first, token, name, path)
+  json.rows = json.rows + 1
+  if json.rows > MOST_ROWS then return nil end
+  local label = items.visible and (name == "" and "" or bytes.shown(name, 100))
+  if CLOSING[token] then
+    local item = label and tree:add(json.range:range(first - 1, 1), label)
+    local last = add_members(json, item or tree, first, token, path)
+    if item and last then item:set_len(last - first + 1) end
+    return last
+  end
+  local value, last
+  if token == '"' then
+    value, last = read_string(json.text, first)
+  else
+    last = json_check.read_scalar(json.text, first)
+    value = json.text:sub(first, last)
+  end
+  local pair = (path == "" and "value" or path) .. ": " .. value
+  local item = tree:add(fields.record_value_field, json.range:range(first - 1, last - first + 1), pair)
+  if label then item:set_text(label .. ": " .. (value == "" and "" or bytes.shown(value, 120))) end
+  return last
+end
+
+function add_members(json, tree, at, opening, path)
+  for index = 0, MOST_ROWS do
+    local first, token = next_token(json.text, at)
+    if token == CLOSING[opening] then return first end
+    local name, own_path = "[" .. index .. "]", path
+    if opening == "{" then
+      name, at = read_string(json.text, first)
+      own_path = path == "" and name or (#path > LONGEST_PATH and "…" or path) .. "." .. name
+      first, token = next_token(json.text, at)
+    end
+    at = add_value(json, tree, first, token, name, own_path)
+    if not at then return nil end
+  end
+end
+
+-- `text` is an object or an array, whose bytes are the `range`.
+function json_rows.add(tree, range, text)
+  local first, token = next_token(text, 0)
+  if not add_members({ text = text, range = range, rows = 0 }, tree, first, token, "") then
+    items.expert(tree, "limit", "Not all of the payload is shown: it has too many parts")
+  end
+end
+
+return json_rows
+end
+
 function modules.json_values()
 -- Passes the JSON values of records to Wireshark's JSON dissector. That happens after the packet's messages, so that
 -- the values use only the items that the records leave.
@@ -4405,6 +4560,7 @@ function modules.json_values()
 local fields = require("fields")
 local items = require("items")
 local json_check = require("json_check")
+local json_rows = require("json_rows")
 local notices = require("notices")
 local records = require("records")
 local settings = require("settings")
@@ -4425,7 +4581,8 @@ local json = Dissector.get("json")
 local queue, done, has_omitted = {}, 0, false
 
 function json_values.are_wanted()
-  return settings.dissect_values and json and items.root:referenced(json)
+  return settings.dissect_values and json
+    and (items.root:referenced(json) or items.wanted[fields.record_value_field])
 end
 
 -- The last header counts, as in Kafka's Headers.lastHeader().
@@ -4437,9 +4594,9 @@ local function media_type_of(record, data)
   return found:match('^[ \t\r\n"\\]*([^; \t\r\n"\\]*)'):lower()
 end
 
--- Queues a value if it is JSON. `whole` is its range. Its items will go below `tree`. `hidden_item` is then shown, if
--- given.
-function json_values.offer(batch, record, whole, value, tree, hidden_item)
+-- Queues a value if it is JSON. `whole` is its range. Its items will go below `tree`. If it is well-formed,
+-- those are rows of json_rows.lua, and Wireshark's go below `hidden_tree`.
+function json_values.offer(batch, record, whole, value, tree, hidden_tree)
   local prefix = not value:find("^\3[^\0]") and PREFIX_SIZES[value:byte()] or 0
   if prefix > #value then prefix = 0 end
   local text, media_type = value:sub(prefix + 1), media_type_of(record, batch.data)
@@ -4454,14 +4611,16 @@ function json_values.offer(batch, record, whole, value, tree, hidden_item)
   -- What is not JSON is shown line by line.
   if not is_valid then cost = cost + select(2, text:gsub("[\r\n]", "")) end
   local range = whole:range(prefix, #text)
-  queue[#queue + 1] = { range = range, text = text, tree = tree, item = hidden_item, cost = cost }
+  local has_rows = is_valid and text:find("^[ \t\r\n]*[[{]")
+  queue[#queue + 1] = { range = range, text = text, cost = cost, tree = has_rows and hidden_tree or tree,
+    rows = has_rows and items.wanted[fields.record_value_field] and tree }
 end
 
 -- For kparse's dissector, when it gets no bytes.
 function json_values.dissect_some(pinfo)
   for i = done + 1, math.min(done + VALUES_PER_CALL, #queue) do
-    items.show_as_details(queue[i].item, "Value")
     pcall(json.call, json, queue[i].range:tvb(), pinfo, queue[i].tree) -- Wireshark shows the error.
+    if queue[i].rows then json_rows.add(queue[i].rows, queue[i].range, queue[i].text) end
   end
 end
 
@@ -4980,11 +5139,10 @@ local fields = require("fields")
 local items = require("items")
 local linked_batches = require("linked_batches")
 local notices = require("notices")
-local link_items = { IN_LIST = { fields.list_produced_in, fields.list_fetched_in, fields.list_delay } }
+local link_items = { FIELDS = { fields.record_producedIn, fields.record_fetchedIn, fields.record_delay,
+  fields.list_produced_in, fields.list_fetched_in, fields.list_delay } }
 
-local IN_BODY = { fields.record_producedIn, fields.record_fetchedIn, fields.record_delay }
-link_items.FIELDS = { IN_BODY[1], IN_BODY[2], IN_BODY[3], table.unpack(link_items.IN_LIST) }
-local NEED_KEPT_BATCHES = { fields.record_assignedOffset, fields.record_json, fields.list_place,
+local NEED_KEPT_BATCHES = { fields.record_assignedOffset, fields.record_json, fields.list_place, fields.offset,
   fields.record_fate, fields.list_fate, table.unpack(link_items.FIELDS) }
 local LIMIT = "Records from packet %.0f on have no links or assigned offsets, and their fates may be unknown. "
   .. "Raise the preference kparse.max_linked_batches"
@@ -4995,26 +5153,23 @@ local function seconds_between(earlier, later)
   return math.abs(relative - absolute) < 1e-6 and relative or math.floor(absolute * 1e6 + 0.5) / 1e6
 end
 
--- `place` is IN_LIST or IN_BODY. add(target, field, range, value) returns the item if it has a label.
-function link_items.add(links, place, add, target, range)
+function link_items.add(links, tree, tvb, at)
   local is_fetched, own = links.from.state == "fetched", links.from.message
-  local link_field, delay_field = place[is_fetched and 1 or 2], place[3]
   for _, kept in ipairs(links) do
     local other = kept.message
-    local item = add(target, link_field, range, other.packet)
-    local has_client = item and items.visible and (other.client_id or "") ~= "" and bytes.is_text(other.client_id)
-    if has_client then item:append_text(" (" .. bytes.shown(other.client_id, 200) .. ")") end
-    if items.wanted[delay_field] then
-      local delay = items.duration(is_fetched and seconds_between(other, own) or seconds_between(own, other))
-      if delay then add(target, delay_field, range, delay) end
+    local field = is_fetched and fields.record_producedIn or fields.record_fetchedIn
+    local item = items.generated(tree, field, tvb, at, 0, other.packet)
+    items.synonym(tree, is_fetched and fields.list_produced_in or fields.list_fetched_in, tvb, at, 0, other.packet)
+    if item and items.visible and (other.client_id or "") ~= "" then
+      item:append_text(" (" .. bytes.shown(other.client_id, 200) .. ")")
+    end
+    local delay = (items.wanted[fields.record_delay] or items.wanted[fields.list_delay])
+      and items.duration(is_fetched and seconds_between(other, own) or seconds_between(own, other))
+    if delay then
+      items.generated(tree, fields.record_delay, tvb, at, 0, delay)
+      items.synonym(tree, fields.list_delay, tvb, at, 0, delay)
     end
   end
-end
-
-function link_items.add_to_record(links, tree, tvb, at)
-  link_items.add(links, IN_BODY, function(_, field, _, value)
-    return items.generated(tree, field, tvb, at, 0, value)
-  end)
   if links.is_partial and items.visible then
     items.expert(tree, "limit", ("Only the first %d links of this record are shown"):format(#links))
   end
@@ -5943,7 +6098,8 @@ end
 
 -- Without columns, Wireshark gives their names in parentheses in place of their text.
 local function wants_info(message)
-  return transcript.is_open or tostring(message.pinfo.cols.info) ~= "(info)"
+  local columns = message.pinfo.cols -- A response that is read again for its late request has none.
+  return transcript.is_open or columns and tostring(columns.info) ~= "(info)"
 end
 
 local function counted(message, even_none)
@@ -5956,9 +6112,7 @@ end
 
 -- The first items of a message. `message.at` is where its header's tagged fields or its body begin.
 local function begin(message, tree, version)
-  if not items.wanted[fields.list] then -- Only the list's own item must know beforehand that records follow.
-    message.list = record_list.begin(message, tree)
-  elseif message.api and message.at <= message.stop or message.all_sets then
+  if items.wanted[fields.list] and (message.api and message.at <= message.stop or message.all_sets) then
     message.all_sets = message.all_sets or body.find_record_sets(message, version)
     if #message.all_sets > 0 then message.list = record_list.begin(message, tree) end
   end
@@ -7146,8 +7300,55 @@ end
 return reassembly
 end
 
+function modules.record_encoding()
+-- The rows that show how a record of magic 2 is encoded. They are only text, because a tree that tshark prints must
+-- have all fields, and these would make it much slower.
+local bytes = require("bytes")
+local items = require("items")
+local records = require("records")
+local record_encoding = {}
+
+local function add_text(tree, batch, from, to, label, value)
+  if items.has_room(tree) then tree:add(batch.tvb(from, to - from), label .. ": " .. value) end
+  return to
+end
+
+local function add_varint(tree, batch, at, label, value)
+  local text = type(value) == "number" and ("%.0f"):format(value) or tostring(value)
+  return add_text(tree, batch, at, batch.data:match("^[\128-\255]*.()", at + 1) - 1, label, text)
+end
+
+-- Returns where the key's length begins.
+function record_encoding.add_start(tree, batch, record)
+  local at = add_varint(tree, batch, record.start, "Length", record.stop - record.time_at + 1)
+  at = add_text(tree, batch, at, at + 1, "Attributes", ("0x%02x"):format(batch.data:byte(at + 1)))
+  at = add_varint(tree, batch, at, "Timestamp Delta", records.time_delta(record, batch.data))
+  return add_varint(tree, batch, at, "Offset Delta", record.delta)
+end
+
+function record_encoding.add_header_count(tree, batch, record)
+  local at = record.value_at + math.max(record.value_size, 0)
+  bytes.try(function()
+    add_varint(tree, batch, at, "Header Count", (records.varint(batch.data, at, record.stop, "The count")))
+  end)
+end
+
+-- The header begins at `at`. Its item ends at `stop`, which leaves out a secret `value`.
+function record_encoding.add_header(tree, batch, at, stop, value)
+  local _, name_at, name_size, value_at, value_size = records.read_header(batch.data, at, batch.to)
+  local name = records.content(batch.data, name_at, name_size)
+  add_varint(tree, batch, at, "Key Length", name_size)
+  add_text(tree, batch, name_at, name_at + name_size, "Key", bytes.name_label(name))
+  add_varint(tree, batch, name_at + name_size, "Value Length", value_size)
+  add_text(tree, batch, value_at, stop, "Value", bytes.label(value, 200))
+end
+
+return record_encoding
+end
+
 function modules.record_items()
--- The items of a record; see records.lua and batches.lua.
+-- The items of a record; see records.lua and batches.lua. Fields that a batch or a body has too go below the batch, so
+-- that `tshark -T fields` prints their values in the order of the bytes.
 local batch_items = require("batch_items")
 local batches = require("batches")
 local bytes = require("bytes")
@@ -7161,23 +7362,30 @@ local legacy = require("legacy")
 local link_items = require("link_items")
 local linked_batches = require("linked_batches")
 local links = require("links")
+local record_encoding = require("record_encoding")
 local record_json = require("record_json")
 local record_list = require("record_list")
 local records = require("records")
 local secrets = require("secrets")
-local add, generated, hidden, content = items.add, items.generated, items.hidden, records.content
+local settings = require("settings")
+local topics = require("topics")
+local add, generated, hidden, synonym = items.add, items.generated, items.hidden, items.synonym
+local content = records.content
 local record_items = {}
 
-local KEY = items.part_of("Key", fields.record_key, fields.record_key_text, legacy.message_key, fields.record_control)
-local VALUE = items.part_of("Value", fields.record_value, fields.record_value_text, legacy.message_value)
+local KEY = items.part_of("Key", fields.record_key, fields.record_key_text, legacy.message_key, fields.record_control,
+  fields.key, fields.list_key)
+local VALUE = items.part_of("Value", fields.record_value, fields.record_value_text, legacy.message_value, fields.value,
+  fields.list_value)
+local KEY_ROW, VALUE_ROW = { fields.key, fields.list_key }, { fields.value, fields.list_value }
 record_items.FATE = { fields.record_fate, fields.record_follower, fields.list_fate, fields.record_json }
-local LIST_ROW = { fields.list_record, fields.list_place, fields.list_fate, table.unpack(link_items.IN_LIST) }
-local LOG_OFFSET = { fields.record_assignedOffset, fields.list_place }
+local LOG_OFFSET = { fields.record_assignedOffset, fields.list_place, fields.offset }
 local OFFSET = { fields.record_offset, legacy.offset }
 local LENGTHS = { fields.record_keyLength, fields.record_valueLength }
 local TIME = { fields.record_timestamp, legacy.message_timestamp }
-local ROW = { fields.record, fields.record_fate, fields.record_follower, legacy.record_attributes, legacy.message_size,
-  legacy.message_crc, legacy.message_magic, legacy.message_codec, legacy.message_timestamp_type }
+local ROW = { fields.record, fields.list_record, fields.record_fate, fields.list_fate, fields.record_follower,
+  legacy.record_attributes, legacy.message_size, legacy.message_crc, legacy.message_magic, legacy.message_codec,
+  legacy.message_timestamp_type }
 local MOST_MASKED_TABS = 20
 
 -- Which parts of the current message's records get items.
@@ -7199,7 +7407,30 @@ local function fate_of(message, batch, record)
   return fate.of(batch.evidence, not message.is_request and batches.offset_of(message, batch, record))
 end
 
--- Returns the tree for the other items.
+local function start_of_label(message, batch, record, offset, word)
+  local place = message.is_unmatched and "(topic and partition unknown)"
+    or ("%s-%.0f"):format(bytes.shown(topics.label(message), 80), message.partition or -1)
+  local remark = record.parts < records.WHOLE and "malformed: " .. batch.failure.text
+    or word and fate.remark(batch.evidence, word)
+  return ("Record [%d] %s@%s%s%s"):format(record.index, place, offset and tostring(offset) or "?",
+    batch.cut and " (unverified)" or "", remark and " (" .. remark .. ")" or "")
+end
+
+local function add_place(message, batch, record, row, offset)
+  local place = items.wanted[fields.list_place] and not message.is_unmatched
+    and topics.place(message, message.partition)
+  if place then generated(row, fields.list_place, batch.tvb, record.start, 0, place .. "@" .. tostring(offset)) end
+  if message.is_request then hidden(row, fields.record_assignedOffset, batch.tvb, record.start, 0, offset) end
+end
+
+local function add_fate(batch, record, row, word)
+  local tvb, at, follower = batch.tvb, record.start, batch.evidence.follower
+  generated(row, fields.record_fate, tvb, at, 0, word)
+  synonym(row, fields.list_fate, tvb, at, 0, word)
+  if follower ~= nil then (follower and generated or hidden)(row, fields.record_follower, tvb, at, 0, follower) end
+end
+
+-- Returns the tree for the other items. `tree` is the batch's.
 local function add_row(message, batch, record, tree)
   local tvb, at = batch.tvb, record.start
   local is_secret = batch.has_secrets or batch.hides_broken
@@ -7207,39 +7438,31 @@ local function add_row(message, batch, record, tree)
   local size = is_secret and 0 or record.stop - at
   local offset = wants.offset and batches.offset_of(message, batch, record)
   local log_offset = (wants.log_offset or wants.links) and linked_batches.log_offset(message, batch, record)
-  local assigned = message.is_request and log_offset
   local record_links = wants.links and links.of(linked_batches.find(message, batch), log_offset)
   local timestamp = wants.time and timestamp_of(message, batch, record)
   local word = fate_of(message, batch, record)
-  if wants.list_row then record_list.record(message, batch, tvb(at, size), log_offset, record_links, word) end
-  if batch.magic < 2 and batch.codec > 0 then
-    hidden(tree, legacy.offset, tvb, at, 8)
-    hidden(tree, legacy.message_size, tvb, at + 8, 4)
-    batch_items.add_message_aliases(tree, tvb, at, batch.data:byte(at + 17))
-  end
-  local item = add(tree, fields.record, tvb, at, size)
-  if items.visible then
-    local remark = word and not fate.counts(word) and fate.remark(batch.evidence, word)
-    items.begin_label(item, ("Record [%d] %s %s%s%s"):format(record.index, assigned and "assigned offset" or "offset",
-      tostring(assigned or offset), batch.cut and " [unverified]" or "", remark and " [" .. remark .. "]" or ""))
-  end
-  tree = item or tree
-  if word then generated(tree, fields.record_fate, tvb, at, 0, word) end
-  if word and batch.evidence.follower ~= nil then
-    generated(tree, fields.record_follower, tvb, at, 0, batch.evidence.follower)
-  end
-  if assigned then generated(tree, fields.record_assignedOffset, tvb, at, 0, assigned) end
-  if record_links then link_items.add_to_record(record_links, tree, tvb, at) end
-  if offset then generated(tree, fields.record_offset, tvb, at, 0, offset) end
-  if timestamp then
-    items.append_time(generated(tree, fields.record_timestamp, tvb, at, 0, timestamp), timestamp:tonumber())
-  end
+  if log_offset then synonym(tree, fields.offset, tvb, at, 0, log_offset) end
   if batch.magic == 2 then
     if offset then hidden(tree, legacy.offset, tvb, at, 0, offset) end
     if timestamp then items.hidden_time(tree, legacy.message_timestamp, tvb, at, 0, timestamp) end
     hidden(tree, legacy.record_attributes, tvb, record.time_at - 1, 1)
+  elseif batch.codec > 0 then
+    hidden(tree, legacy.offset, tvb, at, 8)
+    hidden(tree, legacy.message_size, tvb, at + 8, 4)
+    batch_items.add_message_aliases(tree, tvb, at, batch.data:byte(at + 17))
   end
-  return tree
+  local item = add(record_list.parent_of_next(message.list, tree), fields.record, tvb, at, size)
+  if items.visible then items.begin_label(item, start_of_label(message, batch, record, log_offset, word)) end
+  local row = item or tree
+  synonym(row, fields.list_record, tvb, at, size)
+  if log_offset then add_place(message, batch, record, row, log_offset) end
+  if word then add_fate(batch, record, row, word) end
+  if record_links then link_items.add(record_links, row, tvb, at) end
+  if offset then hidden(row, fields.record_offset, tvb, at, 0, offset) end
+  if timestamp then
+    items.append_time(generated(row, fields.record_timestamp, tvb, at, 0, timestamp), timestamp:tonumber())
+  end
+  return row
 end
 
 local function add_object(message, batch, record, tree)
@@ -7250,14 +7473,25 @@ local function add_object(message, batch, record, tree)
     value = secrets.shown_value(batch, record) }))
 end
 
-local function add_key(message, batch, record, tree)
+-- Returns the row of a key or value, or nil. `field` is its short name, and `twin` the other one.
+local function add_content_row(row, label, field, twin, tvb, at, size, data)
+  local text = bytes.text_or_hex(data or "")
+  if data then synonym(row, twin, tvb, at, size, text) end
+  local item = add(row, data and field or twin, tvb, at, size, text)
+  return item and items.visible and item:set_text(label .. ": " .. bytes.label(data, 200)) or item
+end
+
+local function add_key(batch, record, row, tree)
   local tvb, at, size = batch.tvb, record.key_at, math.max(record.key_size, 0)
   local key = content(batch.data, at, record.key_size)
-  items.content(tree, KEY, tvb, at, key)
+  if key and wants.key_row then add_content_row(row, "Key", fields.key, fields.list_key, tvb, at, size, key) end
+  hidden(tree, legacy.message_key, tvb, at, size)
+  items.content(row, KEY, tvb, at, key)
   local control = batches.control_type(batch, key)
-  if control then generated(tree, fields.record_control, tvb, at, size, control) end
-  if items.visible then items.append_label(tree, ": " .. bytes.summary(key, 40)) end
-  if wants.list_key then record_list.key(message.list, tvb(at, size), key, control) end
+  if control then generated(row, fields.record_control, tvb, at, size, control) end
+  if items.visible and (control or key) then
+    items.append_label(row, control and " · control " .. control or " · key " .. bytes.summary(key, 40))
+  end
 end
 
 -- Lua can give a field other bytes only in a tab of their own, and the GUI is slow with many tabs. Returns nil if there
@@ -7268,74 +7502,85 @@ local function tvb_of_masked(message, value)
   return ByteArray.new(value, true):tvb("Value without credentials")
 end
 
--- Returns the value for the list, which has it after the headers, and how many bytes it covers there.
-local function add_value(message, batch, record, tree)
+-- Returns the value as it is shown.
+local function add_value(message, batch, record, row)
   local tvb, at = batch.tvb, record.value_at
   local value, size = content(batch.data, at, record.value_size), math.max(record.value_size, 0)
   local masked = secrets.masked_value(batch, record, value)
-  if masked then value, size, tvb, at = masked, 0, tvb_of_masked(message, masked), 0 end
-  if secrets.is_secret_value(batch, value) then
-    value, size = "(redacted)", 0
-    items.absent(tree, fields.record_value, batch.tvb, record.value_at, "Value", value)
-  elseif not tvb then
-    items.redacted_content(tree, VALUE, batch.tvb, record.value_at, value)
-  else
-    local item, text_item = items.content(tree, VALUE, tvb, at, value)
-    if wants.json and record.value_size > 0 and not batch.control and record.parts == records.WHOLE then
-      json_values.offer(batch, record, tvb(at, #value), value, item or tree, text_item and item)
-    end
+  local is_secret = secrets.is_secret_value(batch, masked or value)
+  if is_secret or masked then value, size = is_secret and "(redacted)" or masked, 0 end
+  local item = wants.value_row and add_content_row(row, "Value", fields.value, fields.list_value, tvb, at, size, value)
+  if is_secret then
+    items.set_text(hidden(row, fields.record_value, tvb, at, 0), "Value: ", value)
+    return value
   end
-  if items.visible then items.append_label(tree, " = " .. bytes.summary(value, 60)) end
-  return value, size
+  local own_tvb = masked and tvb_of_masked(message, masked)
+  if own_tvb then tvb, at, size = own_tvb, 0, #masked end
+  hidden(row, legacy.message_value, tvb, at, size)
+  local hidden_item = items.content(row, VALUE, tvb, at, value, masked and not own_tvb)
+  if wants.json and size > 0 and not batch.control and record.parts == records.WHOLE then
+    json_values.offer(batch, record, tvb(at, size), value, item or row, hidden_item or row)
+  end
+  return value
 end
 
--- Returns their names. The list says if the value has headers, because the record would seem to have none.
-local function find_conventions(message, batch, record)
+-- Returns their names. The label says if the value has headers, because the record would seem to have none.
+local function find_conventions(message, batch, record, row)
   local timestamp = timestamp_of(message, batch, record)
   local names, with_headers = conventions.of(message, batch, record, timestamp and timestamp:tonumber() or -1)
-  if with_headers and message.list then record_list.headers_in_value(message.list, with_headers) end
+  if with_headers and items.visible then items.append_label(row, " · headers in the value (" .. with_headers .. ")") end
   return names
 end
 
--- A malformed record gets the items of the parts before the mistake.
+-- A malformed record gets the items of the parts before the mistake, and always shows their encoding.
 local function add_record(message, batch, record, tree)
   if record.parts < records.PLACE then return end
-  if wants.row then tree = add_row(message, batch, record, tree) end
+  local row = wants.row and add_row(message, batch, record, tree) or tree
+  local tvb, is_whole = batch.tvb, record.parts == records.WHOLE
+  local shows_encoding = items.visible and (settings.show_lengths or not is_whole)
+  local shows_varints, add_length = shows_encoding and batch.magic == 2, shows_encoding and add or hidden
+  local at = shows_varints and record_encoding.add_start(row, batch, record)
   -- In a malformed record, a wrong length can put a secret in any part.
   if record.parts < ((batch.has_secrets or batch.hides_broken) and records.WHOLE or records.KEY) then return end
-  if wants.lengths then hidden(tree, fields.record_keyLength, batch.tvb, record.key_at, 0, record.key_size) end
-  if wants.key then add_key(message, batch, record, tree) end
-  if record.parts < records.VALUE then return end
-  if wants.lengths then hidden(tree, fields.record_valueLength, batch.tvb, record.value_at, 0, record.value_size) end
-  local value, size
-  if wants.value then value, size = add_value(message, batch, record, tree) end
-  local followed = wants.conventions and record.parts == records.WHOLE and find_conventions(message, batch, record)
-  if wants.headers and record.headers > 0 then header_items.add(message, batch, record, tree) end
-  if wants.list_value then record_list.value(message.list, batch.tvb(record.value_at, size), value) end
-  for i = 1, followed and #followed or 0 do
-    generated(tree, fields.record_convention, batch.tvb, record.start, 0, followed[i])
+  if wants.lengths then
+    at = at or record.key_at - (batch.magic < 2 and 4 or 0)
+    add_length(row, fields.record_keyLength, tvb, at, record.key_at - at, record.key_size)
   end
-  if wants.object and record.parts == records.WHOLE then add_object(message, batch, record, tree) end
+  if wants.key then add_key(batch, record, row, tree) end
+  if record.parts < records.VALUE then return end
+  if wants.lengths then
+    at = record.key_at + math.max(record.key_size, 0)
+    add_length(row, fields.record_valueLength, tvb, at, record.value_at - at, record.value_size)
+  end
+  local value = wants.value and add_value(message, batch, record, row)
+  local followed = wants.conventions and is_whole and find_conventions(message, batch, record, row)
+  if shows_varints then record_encoding.add_header_count(row, batch, record) end
+  if wants.headers and record.headers > 0 then header_items.add(batch, record, row, shows_varints) end
+  if items.visible and not batch.control then items.append_label(row, " · value " .. bytes.summary(value, 40)) end
+  for i = 1, followed and #followed or 0 do
+    generated(row, fields.record_convention, tvb, record.start, 0, followed[i])
+  end
+  if wants.object and is_whole then add_object(message, batch, record, row) end
 end
 
-local function add_only_headers(message, batch, record, tree)
+local function add_only_headers(_, batch, record, tree)
   local hides_broken = batch.has_secrets or batch.hides_broken
   if record.parts >= (hides_broken and records.WHOLE or records.VALUE) and record.headers > 0 then
-    header_items.add(message, batch, record, tree)
+    header_items.add(batch, record, tree)
   end
 end
 
 -- Returns the function that adds the wanted items of this message's records, or false if none is wanted. It takes the
 -- message, the batch, the record and the tree.
-function record_items.prepare(message)
-  local wanted, list = items.wanted, message.list
+function record_items.prepare()
+  local wanted = items.wanted
   wants.json = json_values.are_wanted()
   wants.offset, wants.time, wants.links = wanted[OFFSET], wanted[TIME], wanted[link_items.FIELDS]
-  wants.log_offset, wants.list_row = wanted[LOG_OFFSET], list and wanted[LIST_ROW]
-  wants.row = wants.list_row or wants.offset or wants.time or wants.links or wants.log_offset or wanted[ROW]
-  wants.list_key, wants.list_value = list and wanted[fields.list_key], list and wanted[fields.list_value]
-  wants.key, wants.value = wants.list_key or wanted[KEY], wants.list_value or wants.json or wanted[VALUE]
-  wants.headers, wants.conventions = header_items.prepare(message), wanted[fields.record_convention]
+  wants.log_offset = wanted[LOG_OFFSET]
+  wants.row = wants.offset or wants.time or wants.links or wants.log_offset or wanted[ROW]
+  wants.key, wants.value = wanted[KEY], wants.json or wanted[VALUE]
+  wants.key_row, wants.value_row = wants.key and wanted[KEY_ROW], wants.value and wanted[VALUE_ROW]
+  wants.headers, wants.conventions = header_items.prepare(), wanted[fields.record_convention]
   wants.lengths, wants.object = wanted[LENGTHS], wanted[fields.record_json] and items.is_filtered()
   if wants.row or wants.key or wants.value or wants.lengths or wants.object or wants.conventions then
     return add_record
@@ -7404,143 +7649,28 @@ return record_json
 end
 
 function modules.record_list()
--- The list of records at the top of a message. Its fields are its own, so that the fields of the body keep their places
--- and their number. It is filled while the body's records are read, and is the `list` of the message; see body.lua.
-local bytes = require("bytes")
-local fate = require("fate")
+-- The list at the top of a message, which holds its records. A record that the list has no room for stays below its
+-- batch, with the same items. It is the `list` of the message; see body.lua.
 local fields = require("fields")
 local items = require("items")
-local link_items = require("link_items")
 local selection = require("selection")
 local settings = require("settings")
-local topics = require("topics")
-local text_or_hex = bytes.text_or_hex
 local record_list = {}
 
--- The rows of one packet have a share of their own, beside the items that items.lua counts.
-local MOST_ROW_ITEMS = 25000
-local LABEL_BYTES = 240
-
-local function add(tree, field, range, value)
-  if value == nil then return tree:add(field, range) end
-  return tree:add(field, range, value)
-end
-
-local function add_row(tree, field, range, value)
-  items.in_lists = items.in_lists + 1
-  return add(tree, field, range, value)
-end
-
-local function add_hidden(list, field, range, value)
-  if field and items.wanted[field] and items.is_filtered() and items.has_room(list.tree) then
-    add(list.tree, field, range, value):set_hidden()
-  end
-end
-
--- A row of the current record, or a hidden item if that is not listed.
-local function add_part(list, field, range, value, label)
-  if not list.row then return add_hidden(list, field, range, value) end
-  local item = add_row(list.row, field, range, value)
-  if label then item:set_text(label) end
-end
-
--- Call this before the message's other items. If the list's own item is wanted, the message must have records.
+-- Call this before the other items of a message that has records.
 function record_list.begin(message, tree)
-  local list = { tree = tree, records = 0, listed = 0, headers = 0, unreadable = 0 }
-  list.most = items.visible and settings.max_listed_records or 0
-  if list.most > 0 then
-    list.tree = tree:add(fields.list, message.tvb(message.start, 0)):set_generated()
-  else
-    add_hidden(list, fields.list, message.tvb(message.start, 0))
-  end
-  return list
+  local most = items.visible and settings.max_listed_records or 0
+  local item = (most > 0 and items.generated or items.hidden)(tree, fields.list, message.tvb, message.start, 0)
+  return item and most > 0 and { tree = item, most = most, records = 0, listed = 0, unreadable = 0 } or nil
 end
 
-local function add_record_row(message, batch, range, offset, word)
-  local list = message.list
-  list.listed, list.row = list.listed + 1, add_row(list.tree, fields.list_record, range):set_generated()
-  local place = message.is_unmatched and "(topic and partition unknown)"
-    or ("%s-%.0f"):format(bytes.shown(topics.label(message), 80), message.partition or -1)
-  local remark = word and fate.remark(batch.evidence, word)
-  list.label = ("%s@%s%s%s"):format(place, offset and tostring(offset) or "?",
-    batch.cut and " (unverified)" or "", remark and " (" .. remark .. ")" or "")
-  list.row:set_text(list.label)
-  list.separator = " · "
-end
-
--- Like add_part(), for a value that is not in the bytes. Returns the item if it is visible.
-local function add_generated(list, field, range, value)
-  if not list.row then return add_hidden(list, field, range, value) end
-  return add_row(list.row, field, range, value):set_generated()
-end
-
--- Call these for each record, in this order. `range` covers the record. Its `offset` in the partition, its `links`
--- and the `word` for its fate may be nil.
-function record_list.record(message, batch, range, offset, links, word)
-  local list = message.list
-  list.records, list.row = list.records + 1, nil
-  if list.listed < list.most and items.in_lists < MOST_ROW_ITEMS then
-    add_record_row(message, batch, range, offset, word)
-  else
-    add_hidden(list, fields.list_record, range)
-  end
-  local place = offset and items.wanted[fields.list_place] and not message.is_unmatched
-    and topics.place(message, message.partition)
-  if not (place or links or word) then return end
-  local start = batch.tvb(range:offset(), 0)
-  if place then add_generated(list, fields.list_place, start, place .. "@" .. tostring(offset)) end
-  if word then add_generated(list, fields.list_fate, start, word) end
-  if not links then return end
-  link_items.add(links, link_items.IN_LIST, add_generated, list, start)
-  if links.is_partial and list.row then
-    local item = add_generated(list, fields.list_omitted, start, UInt64(1))
-    item:set_text(("Only the first %d links are listed"):format(#links))
-  end
-end
-
--- A record that turns out to be malformed keeps what its label has so far.
-local function append(list, text)
-  if not list.row or #list.label >= LABEL_BYTES then return end
-  list.label = list.label .. text
-  list.row:set_text(bytes.shown(list.label, LABEL_BYTES - 8))
-end
-
--- `control` is the type of a control record.
-function record_list.key(list, range, key, control)
-  list.is_control = control
-  if control then append(list, " · control " .. control) end
-  if not key then return end
-  if list.row and not control then append(list, " · key " .. bytes.summary(key, 40)) end
-  add_part(list, fields.list_key, range, text_or_hex(key), list.row and "Key: " .. bytes.label(key, 200))
-end
-
-function record_list.headers_in_value(list, convention)
-  append(list, " · headers in the value (" .. convention .. ")")
-end
-
--- `value` is the decoded one, if the header has a type.
-function record_list.header(list, range, name, value)
-  local own, text = fields.listed_headers[name], value and text_or_hex(value)
-  local pair = items.wanted[fields.list_header] and bytes.clean(name) .. ": " .. (text or "null")
-  if list.row then
-    append(list, list.separator .. bytes.shown(name, 40) .. "=" .. bytes.summary(value, 56))
-    list.separator = ", "
-  end
-  if not list.row or items.in_lists >= MOST_ROW_ITEMS then
-    list.headers = list.headers + (list.row and 1 or 0)
-    add_hidden(list, own, range, text or "")
-    return add_hidden(list, fields.list_header, range, pair)
-  end
-  local label = "Header " .. bytes.header_label(name, value)
-  add_part(list, own or fields.list_header, range, own and (text or "") or pair, label)
-  if own and items.is_filtered() then add_row(list.row, fields.list_header, range, pair):set_hidden() end
-end
-
--- `value` is "(redacted)" for a secret.
-function record_list.value(list, range, value)
-  if list.row and not list.is_control then append(list, " · value " .. bytes.summary(value, 40)) end
-  local label = list.row and "Value: " .. bytes.label(value, 200)
-  add_part(list, fields.list_value, range, text_or_hex(value or ""), label)
+-- Returns the tree for the next record's row. `list` may be nil.
+function record_list.parent_of_next(list, batch_tree)
+  if not list then return batch_tree end
+  list.records = list.records + 1
+  if list.listed == list.most then return batch_tree end
+  list.listed = list.listed + 1
+  return list.tree
 end
 
 -- `list` may be nil.
@@ -7551,7 +7681,6 @@ end
 -- `is_whole` is false if decoding stopped before the end of the message.
 function record_list.finish(message, is_whole)
   local list = message.list
-  if list.most == 0 then return end
   local function say(count, text)
     if count == 0 then return end
     local item = list.tree:add(fields.list_omitted, message.tvb(message.start, 0), UInt64(count))
@@ -7560,10 +7689,9 @@ function record_list.finish(message, is_whole)
   local all = list.records + message.hidden
   local count = list.listed == all and list.listed or list.listed .. " of " .. all
   list.tree:set_text("Records: " .. count .. ((list.unreadable > 0 or not is_whole) and ", and perhaps more" or ""))
-  say(list.records - list.listed, "Records not listed: %d. They are in the message's body"
-    .. (list.listed < list.most and "" or "; or raise kparse.max_listed_records"))
+  say(list.records - list.listed, "Records not listed: %d. They are in the message's body; or raise "
+    .. "kparse.max_listed_records")
   say(message.hidden, "Records not listed: %d. They do not match " .. selection.text:gsub("%%", "%%%%"))
-  say(list.headers, "Headers not listed: %d. They are in the message's body")
   say(list.unreadable, "Batches that cannot be read to their end: %d. The message's body says why")
   say(is_whole and 0 or 1, "The rest of the message is malformed or was not captured")
 end
@@ -7598,6 +7726,9 @@ local transcript = require("transcript")
 local record_set = {}
 
 local UNREADABLE = "Records may be missing. A record batch cannot be read to its end"
+local CRC_FIELDS = { fields.batch_crc_status, fields.batch_crcBad }
+-- Wireshark does not tell Lua of a filter on _ws.expert, or of -z expert.
+local WANTS_EXPERTS = settings.command_line:find("_ws%.expert") or settings.command_line:find("z\0?expert")
 
 local function part_of(message, batch)
   return { codec = batch.codec, cut = batch.cut, source = message, at = batch.payload_at, size = batch.payload_size }
@@ -7635,15 +7766,17 @@ local function unpack_batch(message, batch, needs_tvb)
   batch.from, batch.to, batch.is_decompressed = 0, #batch.data, true
 end
 
-local function has_wrong_crc(message, batch)
-  if not batch.readable or batch.cut then return false end
-  if batch.magic < 2 then return not crc.is_right(message.data, batch.start + 12, batch.stop, crc.OF_MESSAGES) end
-  return not crc.is_right(message.data, batch.start + 17, batch.stop, crc.OF_BATCHES)
-end
-
 local function check_inner_crc(_, batch, record)
   batch.has_wrong_inner_crc = batch.has_wrong_inner_crc
     or not crc.is_right(batch.data, record.start + 12, record.stop, crc.OF_MESSAGES)
+end
+
+local function check_crcs(message, batch)
+  local is_old = batch.magic < 2
+  batch.is_crc_right = crc.is_right(message.data, batch.start + (is_old and 12 or 17), batch.stop,
+    is_old and crc.OF_MESSAGES or crc.OF_BATCHES)
+  if is_old and batch.is_decompressed then batches.visit(batch, check_inner_crc) end
+  return not batch.is_crc_right or batch.has_wrong_inner_crc
 end
 
 local function count_selected(message, batch, record)
@@ -7698,14 +7831,13 @@ local function read_batch(message, tree, set, batch, index, is_aborted)
   local add_record = message.add_record
   local failure = bytes.try(unpack_batch, message, batch, add_record)
   local shows_fate = items.wanted[record_items.FATE] or transcript.is_open
-  local is_crc_wrong, count, broken = (settings.verify_crc or shows_fate) and has_wrong_crc(message, batch), 0, nil
+  local needs_crc = settings.verify_crc or shows_fate or WANTS_EXPERTS or items.wanted[CRC_FIELDS]
+  local is_crc_wrong = needs_crc and batch.readable and not batch.cut and check_crcs(message, batch)
+  local count, broken = 0, nil
   search_batch(message, set, batch, failure)
   if linked_batches.covers(message) then linked_batches.keep(message, set, batch, failure) end
   if is_aborted and batch.readable then batch.aborted = is_aborted(batch) end
-  if shows_fate and batch.readable then
-    if batch.magic < 2 and batch.is_decompressed then batches.visit(batch, check_inner_crc) end
-    batch.evidence = fate_evidence.of(message, set, batch, is_crc_wrong or batch.has_wrong_inner_crc)
-  end
+  if shows_fate and batch.readable then batch.evidence = fate_evidence.of(message, set, batch, is_crc_wrong) end
   if header_statistics.covers(message) and not (failure or batch.cut or batch.control) then
     batches.visit(batch, header_statistics.count_record, message)
   end
@@ -7717,7 +7849,8 @@ local function read_batch(message, tree, set, batch, index, is_aborted)
 
   local inside, count_item = batch_items.add(message, batch, tree, index)
   if is_crc_wrong then
-    items.expert(inside, "batch.crcBad", "The batch's CRC is wrong")
+    items.expert(inside, "batch.crcBad", batch.is_crc_right and "A compressed message's CRC is wrong"
+      or "The batch's CRC is wrong")
     -- What the first pass learns must not depend on the filter.
     message.malformed = message.malformed or settings.verify_crc
   end
@@ -7727,6 +7860,7 @@ local function read_batch(message, tree, set, batch, index, is_aborted)
     if broken and add and selection.has_whole_topic(message) then
       -- A wrong length can put a secret in any part.
       batch.hides_broken = broken.parts >= records.PLACE and secrets.may_be_in(batch.data, broken.start, batch.to)
+      batch.failure = failure
       add_record(message, batch, broken, inside)
     end
   end
@@ -7759,7 +7893,7 @@ end
 
 -- A broken batch gets an expert item, and the next one is read all the same.
 function record_set.read(message, tree, set)
-  if message.add_record == nil then message.add_record = record_items.prepare(message) end
+  if message.add_record == nil then message.add_record = record_items.prepare() end
   if message.learns then fate_evidence.note_set(message, set) end
   local at, index = set.at, 0
   local is_aborted = set.aborted_list and aborted.finder(set.aborted_list, message.data)
@@ -7825,6 +7959,7 @@ local function varint(data, at, stop, what)
   end
   return value % 2 == 0 and math.floor(value / 2) or -math.floor(value / 2) - 1, after
 end
+records.varint = varint
 
 -- Returns the position after the header at `at`, then the position and size of its name, and those of its value.
 local function read_header(data, at, stop)
@@ -8662,16 +8797,23 @@ local PREFERENCES = {
     "Missing TCP segments, and connections that another dissector has taken") },
   { "dissect_values", Pref.bool("Dissect JSON values", true, "Pass them to Wireshark's JSON dissector") },
   { "verify_crc", Pref.bool("Verify CRCs", false,
-    "Check the CRC of each batch, which is slow in Lua. Otherwise it is checked only for the fates of records") },
+    "Check the CRC of each batch, which is slow in Lua. Otherwise only the details and filters check it") },
   { "max_uncompressed", Pref.uint("MiB to decompress", 64, "The most for one packet") },
-  { "max_listed_records", Pref.uint("Records listed at the top of a message", 1000, "0 turns the list off") },
+  { "max_listed_records", Pref.uint("Records listed at the top of a message", 1000,
+    "The others are below their batches. 0 puts all records there") },
   { "max_linked_batches", Pref.uint("Batches linked between Produce and Fetch", 1000000,
     "Each takes up to 2 kB. Later batches have no links or assigned offsets, and their fates may be unknown. "
       .. "0 turns all three off") },
-  { "show_lengths", Pref.bool("Show counts and lengths", false, "A malformed message always shows them") },
+  { "show_lengths", Pref.bool("Show counts, lengths and the encoding of records", false,
+    "A malformed message always shows them") },
   { "show_secrets", Pref.bool("Show secrets", false,
     "Show SASL tokens, HMACs, and credentials in configs, records and error messages") },
 }
+
+-- Only Linux has it in a file. Elsewhere it is empty.
+local file = io.open("/proc/self/cmdline", "rb")
+settings.command_line = file and file:read("*a") or ""
+if file then file:close() end
 
 function settings.register(proto)
   for _, row in ipairs(PREFERENCES) do proto.prefs[row[1]] = row[2] end
@@ -8875,6 +9017,7 @@ local positions, revisited
 
 function stream.reset()
   steps, dissected, replaced, positions, revisited, stream.outcome = {}, {}, {}, {}, nil, nil
+  items.reset()
   messages.reset()
   early_responses.reset()
 end
@@ -9065,7 +9208,7 @@ end
 -- Only the first pass has a `side` and an `outcome`.
 local function begin_reading(proto, packet, root, side, outcome)
   local budget = budgets.of(packet)
-  items.begin(root, budget.items)
+  items.begin(root, budget.items, not packet.visited)
   json_values.clear()
   transcript.note_packet(packet)
   if packet.visited then notices.forget_deferred() end

@@ -9,10 +9,11 @@
 #include "fields.h"
 #include "legacy.h"
 #include "lint_items.h"
+#include "listed_header_fields.h"
 #include "mistake_items.h"
+#include "no_memory.h"
 #include "preferences.h"
 #include "protocol.h"
-#include "record_list.h"
 #include "schema_fields.h"
 #include "subdissectors.h"
 #include "taps.h"
@@ -36,7 +37,7 @@ void register_protocol() {
   register_compression_fields(proto_kparse);
   register_convention_fields(proto_kparse);
   register_decoded_fields(proto_kparse);
-  register_record_list(proto_kparse);
+  guarded<register_mentioned_header_fields, void>();
   register_subdissector_tables(proto_kparse);
   register_preferences(proto_kparse);
   watch_common_fields(proto_kparse);

@@ -35,14 +35,15 @@ time_limit=(perl -e 'alarm shift; exec @ARGV')  # for macOS
 if command -v timeout >/dev/null; then time_limit=(timeout --foreground -k 2); fi
 
 # The user's own settings could hide records. In the list of records, a row has 8 blanks before it, and its parts 12.
+# Those in brackets are derived.
 # shellcheck disable=SC2016  # an awk program
 first_rows='
   /^    \[Records: / { in_list = 1; next }
   !/^        / { in_list = 0 }
   !in_list { next }
-  /^        \[/ { is_record = /@/ && !/ · control / }
-  is_record && /^        \[/ { if (++count > most) exit; sub(/ · .*|\]$/, ""); print "  " substr($0, 10) }
-  is_record && /^            / { print substr($0, 9) }'
+  /^        [^ ]/ { is_record = /^ *Record .*@/ && !/ · control / }
+  is_record && /^        [^ ]/ { if (++count > most) exit; sub(/ · .*/, ""); sub(/^ *Record [^ ]* /, "  "); print }
+  is_record && /^            [^ []/ { print substr($0, 9) }'
 why="no file is named like a capture."
 for capture in ${captures[@]+"${captures[@]}"}; do
   why="$capture cannot be read."

@@ -102,9 +102,9 @@ void register_preferences(int proto) {
   prefs_register_uint_preference(m, "max_records", "Records shown of a batch",
                                  "0 shows all. The tree says how many are left out.", 10, &preferences.max_records);
   prefs_register_uint_preference(m, "max_listed_records", "Records listed at the top of a message",
-                                 "The list says how many it leaves out. 0 turns it off.", 10,
+                                 "The others are below their batches. 0 puts all records there.", 10,
                                  &preferences.max_listed_records);
-  prefs_register_bool_preference(m, "show_lengths", "Show counts, lengths and empty tag buffers",
+  prefs_register_bool_preference(m, "show_lengths", "Show counts, lengths and the encoding of records",
                                  "For those who write encoders. A malformed message always shows them.",
                                  &preferences.show_lengths);
   prefs_register_uint_preference(m, "max_linked_batches", "Batches linked between Produce and Fetch",

@@ -226,6 +226,29 @@ void register_record_fields(int proto) {
       text(r.header_range, "kparse.record.header.range", "Range", "What KIP-82 reserves this range of header keys for"),
       content(r.header_map, "kparse.record.headerMap", "Header Map", "The serialised map of the first KIP-82 drafts"),
       hex(r.crc, "kparse.record.crc", "CRC", FT_UINT32, "CRC-32 of a message inside a compressed one"),
+      text(r.short_key, "kparse.key", "Key", "A record's key that is not null: decoded, as text or in hexadecimal"),
+      text(r.short_value, "kparse.value", "Value", "A record's value that is not null: decoded, as text or in hexadecimal"),
+      text(r.short_header, "kparse.header", "Header", "A record's header as \"name: value\", decoded if it has a type"),
+  };
+  proto_register_field_array(proto, rows, array_length(rows));
+}
+
+void register_list_fields(int proto) {
+  Fields::List& l = fields.list;
+  static hf_register_info rows[] = {
+      branch(l.root, "kparse.list", "Records", "The list of the message's records"),
+      branch(l.record, "kparse.list.record", "Record", "The same as kparse.record"),
+      text(l.place, "kparse.list.place", "Place",
+           "Topic, partition and offset of a produced or fetched record, as in orders-1@703"),
+      text(l.fate, "kparse.list.fate", "Fate", "The same as kparse.record.fate"),
+      frame(l.produced_in, "kparse.list.produced_in", "Produced In", FT_FRAMENUM_NONE, "The same as kparse.record.producedIn"),
+      frame(l.fetched_in, "kparse.list.fetched_in", "Fetched In", FT_FRAMENUM_NONE, "The same as kparse.record.fetchedIn"),
+      row(l.delay, "kparse.list.delay", "Produce-to-Fetch Delay", FT_RELATIVE_TIME, BASE_NONE, nullptr,
+          "The same as kparse.record.delay"),
+      text(l.key, "kparse.list.key", "Key", "The same as kparse.key"),
+      text(l.header, "kparse.list.header", "Header", "The same as kparse.header"),
+      text(l.value, "kparse.list.value", "Value", "The same as kparse.value, but empty for null"),
+      number(l.omitted, "kparse.list.omitted", "Not Listed", FT_UINT64, "What a displayed list leaves out"),
   };
   proto_register_field_array(proto, rows, array_length(rows));
 }
@@ -237,10 +260,11 @@ void register_fields(int proto) {
   register_short_names(proto);
   register_batch_fields(proto);
   register_record_fields(proto);
+  register_list_fields(proto);
   Subtrees& s = subtrees;
   static int* const trees[] = {&s.frame,     &s.header,  &s.body,       &s.array,  &s.element,
                                &s.structure, &s.batch,   &s.attributes, &s.record, &s.record_headers,
-                               &s.pieces,    &s.payload, &s.tag, &s.compression, &s.value, &s.convention};
+                               &s.pieces,    &s.payload, &s.tag, &s.compression, &s.value, &s.convention, &s.list};
   proto_register_subtree_array(trees, array_length(trees));
 }
 

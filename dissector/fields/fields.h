@@ -113,14 +113,22 @@ struct Fields {
     int header_key_length = -1, header_value_length = -1;          // INT32
     int magic = -1, codec = -1, timestamp_type = -1, unused_attributes = -1;  // inside a compressed message
     int headers_present = -1, no_key = -1, headers_length = -1, header_range = -1, header_map = -1;  // of a KIP-82 draft
+    int short_key = -1, short_value = -1, short_header = -1;  // kparse.key, kparse.value, kparse.header  STRING
   } record;
+
+  // kparse.list.NAME. Most are other names for the fields of a record.
+  struct List {
+    int root = -1, omitted = -1, record = -1, place = -1, fate = -1, key = -1, header = -1, value = -1;
+    int produced_in = -1, fetched_in = -1, delay = -1;
+  } list;
 };
 extern Fields fields;
 
 /// Subtrees.
 struct Subtrees {
   int frame = -1, header = -1, body = -1, array = -1, element = -1, structure = -1, batch = -1, attributes = -1,
-      record = -1, record_headers = -1, pieces = -1, payload = -1, tag = -1, compression = -1, value = -1, convention = -1;
+      record = -1, record_headers = -1, pieces = -1, payload = -1, tag = -1, compression = -1, value = -1, convention = -1,
+      list = -1;
 };
 extern Subtrees subtrees;
 

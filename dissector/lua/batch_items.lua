@@ -33,11 +33,21 @@ local function add_time(tree, field, alias, tvb, at)
   items.hidden_time(tree, alias, tvb, at, 8)
 end
 
+local CRC_REMARKS = { [0] = " [incorrect]", " [correct]", " [unverified]" }
+
+local function add_crc(batch, tree, tvb, at)
+  local status = batch.is_crc_right == nil and 2 or batch.is_crc_right and 1 or 0
+  local item = add(tree, fields.batch_crc, tvb, at, 4)
+  if item and items.visible then item:append_text(CRC_REMARKS[status]) end
+  hidden(tree, fields.batch_crc_status, tvb, at, 4, status)
+end
+
 -- Returns the item of the record count.
 local function add_batch_header(batch, tree, tvb, at)
   with_alias(tree, fields.batch_partitionLeaderEpoch, legacy.leader_epoch, tvb, at + 12, 4)
   with_alias(tree, fields.batch_magic, legacy.message_magic, tvb, at + 16, 1)
-  with_alias(tree, fields.batch_crc, legacy.batch_crc, tvb, at + 17, 4)
+  hidden(tree, legacy.batch_crc, tvb, at + 17, 4)
+  add_crc(batch, tree, tvb, at + 17)
   add_attributes(batch, tree, tvb, at + 21, 2)
   with_alias(tree, fields.batch_lastOffsetDelta, legacy.batch_last_offset_delta, tvb, at + 23, 4)
   add_time(tree, fields.batch_baseTimestamp, legacy.batch_first_timestamp, tvb, at + 27)
@@ -60,7 +70,7 @@ function batch_items.add_message_aliases(tree, tvb, at, magic)
 end
 
 local function add_message_header(batch, tree, tvb, at)
-  add(tree, fields.batch_crc, tvb, at + 12, 4)
+  add_crc(batch, tree, tvb, at + 12)
   add(tree, fields.batch_magic, tvb, at + 16, 1)
   add_attributes(batch, tree, tvb, at + 17, 1)
   batch_items.add_message_aliases(tree, tvb, at, batch.magic)
@@ -71,9 +81,12 @@ end
 
 local function label_of(batch, index)
   local label = "Batch [" .. index .. "]"
-  if not batch.readable or batch.magic < 2 then return label end
-  return ("%s: %s, %s%s"):format(label, bytes.plural(batch.count, "record"),
-    fields.codecs[batch.codec] or "unknown codec", batch.cut and ", cut, unverified" or "")
+  if batch.readable and batch.magic == 2 then
+    label = ("%s: %s, %s"):format(label, bytes.plural(batch.count, "record"),
+      fields.codecs[batch.codec] or "unknown codec")
+  end
+  return label .. ((batch.is_crc_right == false or batch.has_wrong_inner_crc) and ", bad CRC" or "")
+    .. (batch.aborted and ", aborted" or "") .. (batch.cut and ", cut, unverified" or "")
 end
 
 -- Returns the tree for the batch's records, and the item of their count.

@@ -44,7 +44,7 @@ local function read_array(message, tree, row, scope)
     fail(("%s has %.0f elements, but only %.0f bytes are left"):format(row.label, count, left), nil, "bad_array_length")
   end
   local item = items.any and add(tree, steps and row.field or fields.array, message.tvb, start, 0, steps and count)
-  if item then tree = set_text(item, row.label, ": ", count < 0 and "null" or count) end
+  if item then tree = set_text(item, row.label, ": ", count < 0 and "null" or bytes.plural(count, "item")) end
   if count < 0 and not row.is_nullable then values.remark_on_null(message, tree, row) end
   local list = scope.steps and { count = count }
   if list then scope[row] = list end

@@ -99,7 +99,7 @@ function bytes.is_printable(data)
   return not data:find("[\t\n\r]") and bytes.is_text(data)
 end
 
-local REPLACEMENT, SYMBOL_FOR_NUL = "\239\191\189", "\226\144\128"
+local REPLACEMENT = "\239\191\189"
 
 -- `run` is a byte above 127 with the continuation bytes after it. The start of a cut character counts as one.
 local function repaired(run)
@@ -113,16 +113,22 @@ function bytes.as_utf8(data)
   return is_utf8(data) and data or (data:gsub("[\128-\255][\128-\191]*", repaired))
 end
 
--- For a string field, which must be UTF-8 and would end at a zero byte.
+local function picture_of(control)
+  return "\226\144" .. string.char(128 + math.min(byte(control), 33))
+end
+
+-- For a string field: text with nothing that a terminal obeys but tabs and line breaks. Other control characters of
+-- ASCII become their pictures, such as U+241B for ESC. Those of C1 and invalid UTF-8 become U+FFFD.
 bytes.clean = bytes.cached(function(data)
-  if data:match("^[\1-\127]*()") > #data then return data end
-  return (bytes.as_utf8(data):gsub("\0", SYMBOL_FOR_NUL))
+  if data:match("^[ -~]*()") > #data then return data end
+  return (bytes.as_utf8(data):gsub("[\0-\8\11\12\14-\31\127]", picture_of):gsub("\194[\128-\159]", REPLACEMENT))
 end)
 
--- Writes the control characters of clean text as \xNN.
+local ESCAPES = { ["\t"] = "\\t", ["\n"] = "\\n", ["\r"] = "\\r" }
+
+-- Puts text on one line.
 function bytes.escaped(text)
-  local function escape(found) return "\\x" .. Struct.tohex(found, true, "\\x") end
-  return (text:gsub("[\0-\31\127]", escape):gsub("\194[\128-\159]", escape))
+  return (text:gsub("[\t\n\r]", ESCAPES))
 end
 
 function bytes.plural(count, noun)
@@ -140,7 +146,7 @@ function bytes.shown(data, most)
   if data == "" then return "(empty)" end
   local start = #data > most and bytes.first_characters(data, most) or data
   if not bytes.is_text(start) then return bytes.plural(#data, "byte") end
-  return start:gsub("[\t\n\r]", { ["\t"] = "\\t", ["\n"] = "\\n", ["\r"] = "\\r" }) .. (#start < #data and "…" or "")
+  return bytes.escaped(start) .. (#start < #data and "…" or "")
 end
 
 -- The same for a key or a value, whose text must not pass for null or for no bytes.
@@ -154,10 +160,13 @@ function bytes.label(data, most)
   return "0x" .. Struct.tohex(data:sub(1, floor(most / 2)), true) .. (2 * #data > most and "…" or "") .. " (binary)"
 end
 
+function bytes.name_label(name)
+  return name == "" and "" or bytes.shown(bytes.clean(name), 100)
+end
+
 -- With a short prefix, it fits Wireshark's labels of 240 bytes.
 function bytes.header_label(name, value)
-  if not bytes.is_text(name) then name = bytes.escaped(bytes.clean(name)) end
-  local start = (name == "" and "" or bytes.shown(name, 100)) .. ": "
+  local start = bytes.name_label(name) .. ": "
   return start .. bytes.label(value, math.max(210 - #start, 20))
 end
 

@@ -9,7 +9,6 @@ local fate = {}
 local IN_DOUBT = { UNKNOWN_SERVER_ERROR = true, REQUEST_TIMED_OUT = true, NETWORK_EXCEPTION = true,
   NOT_ENOUGH_REPLICAS_AFTER_APPEND = true, KAFKA_STORAGE_ERROR = true, DUPLICATE_SEQUENCE_NUMBER = true }
 local OF_OUTCOME = { committed = "stored", aborted = "aborted" }
-local COUNTS = { stored = true, delivered = true, unknown = true }
 
 -- `code` is the error code of a Produce response, or nil without one.
 function fate.is_in_doubt(code, has_offset)
@@ -50,10 +49,6 @@ function fate.of(evidence, offset)
   if evidence.is_damaged then return "damaged" end
   if source == "fetch" then return when_fetched(evidence, offset) end
   return source == "share_fetch" and when_shared(evidence, offset) or "unknown"
-end
-
-function fate.counts(word)
-  return COUNTS[word]
 end
 
 -- The name of the Produce response's error, or else its number. It is nil without an error.

@@ -5,6 +5,7 @@
 local bytes = require("bytes")
 local fields = require("fields")
 local records = require("records")
+local settings = require("settings")
 
 local FILE = "kparse_header_fields"
 -- As in the plugin's header_field_names.h.
@@ -66,7 +67,7 @@ if gui_enabled() then
   register_menu("Kafka Header Fields", function() open_dialog(saved) end, MENU_TOOLS_UNSORTED)
 end
 
--- Lua is not told which profile is in use. Only Linux has the command line in a file.
+-- Lua is not told which profile is in use.
 local folders, profiles = { Dir.personal_config_path("") }, Dir.personal_config_path("profiles")
 if Dir.exists(profiles) then
   for profile in Dir.open(profiles) do
@@ -74,7 +75,7 @@ if Dir.exists(profiles) then
     read_names(folders[#folders] .. "/" .. FILE, names)
   end
 end
-local filters = { contents("/proc/self/cmdline") }
+local filters = { settings.command_line }
 for _, folder in ipairs(folders) do
   for _, file in ipairs(FILES_WITH_FILTERS) do filters[#filters + 1] = contents(folder .. "/" .. file) end
 end

@@ -10,8 +10,10 @@ local items = {}
 -- Wireshark gives up on a packet at a million items.
 local MOST_ITEMS, SPARE_ITEMS = 900000, 100000
 local root, count, visible, wanted, own_dissector
--- The method of a tree. Looking it up takes as long as calling it.
-local referenced
+-- The methods of a tree. Looking one up takes as long as calling it.
+local referenced, add_item
+-- The answers of referenced(), while the first pass goes on. A new filter starts another pass, which discards them.
+local kept_answers
 
 local NOTHING = {}
 local NO_TREE = setmetatable({}, { __index = function() return function() end end })
@@ -32,20 +34,25 @@ end }
 
 -- Starts a packet. `items.wanted[field]` then says whether a field, or any in a list of fields, is worth its cost.
 -- `items.any` is false if none is. The packet has `used` so many items already.
-function items.begin(tree, used)
-  own_dissector, referenced = own_dissector or Dissector.get("kparse"), referenced or tree.referenced
+function items.begin(tree, used, is_first_pass)
+  if not own_dissector then own_dissector, referenced, add_item = Dissector.get("kparse"), tree.referenced, tree.add end
   root, count, visible = tree, used, tree.visible
-  wanted = visible and EVERYTHING or referenced(tree, own_dissector) and setmetatable({}, REFERENCED) or NOTHING
-  items.root, items.visible, items.wanted, items.any, items.in_lists = tree, visible, wanted, wanted ~= NOTHING, 0
+  wanted = visible and EVERYTHING or referenced(tree, own_dissector)
+    and (is_first_pass and kept_answers or setmetatable({}, REFERENCED)) or NOTHING
+  kept_answers = is_first_pass and not visible and wanted ~= NOTHING and wanted
+  items.root, items.visible, items.wanted, items.any = tree, visible, wanted, wanted ~= NOTHING
+end
+
+function items.reset()
+  kept_answers = nil
 end
 
 -- Runs task(tree) with a tree that discards everything.
 function items.without_tree(task)
-  local tree, used, in_lists = root, count, items.in_lists
+  local tree, used = root, count
   visible, wanted, items.root, items.visible, items.wanted, items.any = false, NOTHING, NO_TREE, false, NOTHING, false
   task(NO_TREE)
   items.begin(tree, used)
-  items.in_lists = in_lists
 end
 
 local function has_room(tree)
@@ -76,8 +83,8 @@ end
 -- Returns the item, or nil. Without a `value`, Wireshark reads it from the bytes.
 local function add(tree, field, tvb, at, size, value)
   if not (tree and wanted[field] and has_room(tree)) then return nil end
-  if value == nil then return tree:add(field, tvb(at, size)) end
-  return tree:add(field, tvb(at, size), value)
+  if value == nil then return add_item(tree, field, tvb(at, size)) end
+  return add_item(tree, field, tvb(at, size), value)
 end
 items.add = add
 
@@ -92,6 +99,11 @@ local function hidden(tree, field, tvb, at, size, value)
   return item and visible and item:set_hidden() or item
 end
 items.hidden = hidden
+
+-- The same for a field that only repeats another one, which the GUI's packet details do not need.
+function items.synonym(tree, field, tvb, at, size, value)
+  if wanted[field] and items.is_filtered() then hidden(tree, field, tvb, at, size, value) end
+end
 
 -- Adds an item, and a hidden one of a kafka.* field with the same bytes and value.
 function items.with_alias(tree, field, alias, tvb, at, size, value)
@@ -172,30 +184,18 @@ function items.append_time(item, ms)
 end
 
 -- For items.content(). It is also the list of its fields.
-function items.part_of(label, bytes_field, text_field, alias, other)
-  return { bytes_field, text_field, alias, other, label = label, bytes = bytes_field, text = text_field, alias = alias }
+function items.part_of(label, bytes_field, text_field, ...)
+  return { label = label, bytes = bytes_field, text = text_field, bytes_field, text_field, ... }
 end
 
--- A key or value of a record or header, or nil for null. `part` has the `label`, and the fields for the `bytes`, the
--- `text` and the `alias`. Returns the item of the bytes, and that of the text.
-function items.content(tree, part, tvb, at, data)
-  hidden(tree, part.alias, tvb, at, data and #data or 0)
-  if not data then return items.absent(tree, part.bytes, tvb, at, part.label, "null") end
-  local twin = wanted[part.text] and bytes.is_text(data) and add(tree, part.text, tvb, at, #data, data)
-  local item = add(tree, part.bytes, tvb, at, #data)
-  if item and twin and visible then
-    local label = part.label .. ": " .. bytes.summary(data, 200)
-    twin:set_text(label)
-    item:set_text(label):set_hidden()
-  end
-  return item, twin
-end
-
--- The same for content whose bytes must not be covered. Only its text field gets `text`.
-function items.redacted_content(tree, part, tvb, at, text)
-  hidden(tree, part.alias, tvb, at, 0)
-  local item = items.absent(tree, part.bytes, tvb, at, part.label, bytes.summary(text, 200))
-  items.show_instead(item, hidden(tree, part.text, tvb, at, 0, text))
+-- The hidden items of a key or value of a record or header. `data` is nil for null. If it `is_masked`, the
+-- bytes must not be covered, and only the text field has a value. Returns the items of both.
+function items.content(tree, part, tvb, at, data, is_masked)
+  local size = data and not is_masked and #data or 0
+  local text_item = data and wanted[part.text] and bytes.is_text(data) and hidden(tree, part.text, tvb, at, size, data)
+  local item = hidden(tree, part.bytes, tvb, at, size)
+  if item and (is_masked or not data) then items.set_text(item, part.label, ": ", bytes.summary(data, 200)) end
+  return item, text_item
 end
 
 return items

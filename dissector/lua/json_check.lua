@@ -4,7 +4,7 @@
 local bytes = require("bytes")
 local json_check = {}
 
-local MOST_LEVELS, MOST_PATH_BYTES, ITEMS_PER_MEMBER = 16, 1024, 8
+local MOST_LEVELS, MOST_PATH_BYTES, ITEMS_PER_MEMBER = 16, 1024, 9
 local WORDS = { ["true"] = true, ["false"] = true, null = true }
 
 -- For each state, the tokens that may follow and the states after them. "scalar" is a number or a word.

@@ -8,6 +8,7 @@
 local fields = require("fields")
 local items = require("items")
 local json_check = require("json_check")
+local json_rows = require("json_rows")
 local notices = require("notices")
 local records = require("records")
 local settings = require("settings")
@@ -28,7 +29,8 @@ local json = Dissector.get("json")
 local queue, done, has_omitted = {}, 0, false
 
 function json_values.are_wanted()
-  return settings.dissect_values and json and items.root:referenced(json)
+  return settings.dissect_values and json
+    and (items.root:referenced(json) or items.wanted[fields.record_value_field])
 end
 
 -- The last header counts, as in Kafka's Headers.lastHeader().
@@ -40,9 +42,9 @@ local function media_type_of(record, data)
   return found:match('^[ \t\r\n"\\]*([^; \t\r\n"\\]*)'):lower()
 end
 
--- Queues a value if it is JSON. `whole` is its range. Its items will go below `tree`. `hidden_item` is then shown, if
--- given.
-function json_values.offer(batch, record, whole, value, tree, hidden_item)
+-- Queues a value if it is JSON. `whole` is its range. Its items will go below `tree`. If it is well-formed,
+-- those are rows of json_rows.lua, and Wireshark's go below `hidden_tree`.
+function json_values.offer(batch, record, whole, value, tree, hidden_tree)
   local prefix = not value:find("^\3[^\0]") and PREFIX_SIZES[value:byte()] or 0
   if prefix > #value then prefix = 0 end
   local text, media_type = value:sub(prefix + 1), media_type_of(record, batch.data)
@@ -57,14 +59,16 @@ function json_values.offer(batch, record, whole, value, tree, hidden_item)
   -- What is not JSON is shown line by line.
   if not is_valid then cost = cost + select(2, text:gsub("[\r\n]", "")) end
   local range = whole:range(prefix, #text)
-  queue[#queue + 1] = { range = range, text = text, tree = tree, item = hidden_item, cost = cost }
+  local has_rows = is_valid and text:find("^[ \t\r\n]*[[{]")
+  queue[#queue + 1] = { range = range, text = text, cost = cost, tree = has_rows and hidden_tree or tree,
+    rows = has_rows and items.wanted[fields.record_value_field] and tree }
 end
 
 -- For kparse's dissector, when it gets no bytes.
 function json_values.dissect_some(pinfo)
   for i = done + 1, math.min(done + VALUES_PER_CALL, #queue) do
-    items.show_as_details(queue[i].item, "Value")
     pcall(json.call, json, queue[i].range:tvb(), pinfo, queue[i].tree) -- Wireshark shows the error.
+    if queue[i].rows then json_rows.add(queue[i].rows, queue[i].range, queue[i].text) end
   end
 end
 

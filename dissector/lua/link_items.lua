@@ -5,11 +5,10 @@ local fields = require("fields")
 local items = require("items")
 local linked_batches = require("linked_batches")
 local notices = require("notices")
-local link_items = { IN_LIST = { fields.list_produced_in, fields.list_fetched_in, fields.list_delay } }
+local link_items = { FIELDS = { fields.record_producedIn, fields.record_fetchedIn, fields.record_delay,
+  fields.list_produced_in, fields.list_fetched_in, fields.list_delay } }
 
-local IN_BODY = { fields.record_producedIn, fields.record_fetchedIn, fields.record_delay }
-link_items.FIELDS = { IN_BODY[1], IN_BODY[2], IN_BODY[3], table.unpack(link_items.IN_LIST) }
-local NEED_KEPT_BATCHES = { fields.record_assignedOffset, fields.record_json, fields.list_place,
+local NEED_KEPT_BATCHES = { fields.record_assignedOffset, fields.record_json, fields.list_place, fields.offset,
   fields.record_fate, fields.list_fate, table.unpack(link_items.FIELDS) }
 local LIMIT = "Records from packet %.0f on have no links or assigned offsets, and their fates may be unknown. "
   .. "Raise the preference kparse.max_linked_batches"
@@ -20,26 +19,23 @@ local function seconds_between(earlier, later)
   return math.abs(relative - absolute) < 1e-6 and relative or math.floor(absolute * 1e6 + 0.5) / 1e6
 end
 
--- `place` is IN_LIST or IN_BODY. add(target, field, range, value) returns the item if it has a label.
-function link_items.add(links, place, add, target, range)
+function link_items.add(links, tree, tvb, at)
   local is_fetched, own = links.from.state == "fetched", links.from.message
-  local link_field, delay_field = place[is_fetched and 1 or 2], place[3]
   for _, kept in ipairs(links) do
     local other = kept.message
-    local item = add(target, link_field, range, other.packet)
-    local has_client = item and items.visible and (other.client_id or "") ~= "" and bytes.is_text(other.client_id)
-    if has_client then item:append_text(" (" .. bytes.shown(other.client_id, 200) .. ")") end
-    if items.wanted[delay_field] then
-      local delay = items.duration(is_fetched and seconds_between(other, own) or seconds_between(own, other))
-      if delay then add(target, delay_field, range, delay) end
+    local field = is_fetched and fields.record_producedIn or fields.record_fetchedIn
+    local item = items.generated(tree, field, tvb, at, 0, other.packet)
+    items.synonym(tree, is_fetched and fields.list_produced_in or fields.list_fetched_in, tvb, at, 0, other.packet)
+    if item and items.visible and (other.client_id or "") ~= "" then
+      item:append_text(" (" .. bytes.shown(other.client_id, 200) .. ")")
+    end
+    local delay = (items.wanted[fields.record_delay] or items.wanted[fields.list_delay])
+      and items.duration(is_fetched and seconds_between(other, own) or seconds_between(own, other))
+    if delay then
+      items.generated(tree, fields.record_delay, tvb, at, 0, delay)
+      items.synonym(tree, fields.list_delay, tvb, at, 0, delay)
     end
   end
-end
-
-function link_items.add_to_record(links, tree, tvb, at)
-  link_items.add(links, IN_BODY, function(_, field, _, value)
-    return items.generated(tree, field, tvb, at, 0, value)
-  end)
   if links.is_partial and items.visible then
     items.expert(tree, "limit", ("Only the first %d links of this record are shown"):format(#links))
   end

@@ -40,7 +40,8 @@ end
 
 -- Without columns, Wireshark gives their names in parentheses in place of their text.
 local function wants_info(message)
-  return transcript.is_open or tostring(message.pinfo.cols.info) ~= "(info)"
+  local columns = message.pinfo.cols -- A response that is read again for its late request has none.
+  return transcript.is_open or columns and tostring(columns.info) ~= "(info)"
 end
 
 local function counted(message, even_none)
@@ -53,9 +54,7 @@ end
 
 -- The first items of a message. `message.at` is where its header's tagged fields or its body begin.
 local function begin(message, tree, version)
-  if not items.wanted[fields.list] then -- Only the list's own item must know beforehand that records follow.
-    message.list = record_list.begin(message, tree)
-  elseif message.api and message.at <= message.stop or message.all_sets then
+  if items.wanted[fields.list] and (message.api and message.at <= message.stop or message.all_sets) then
     message.all_sets = message.all_sets or body.find_record_sets(message, version)
     if #message.all_sets > 0 then message.list = record_list.begin(message, tree) end
   end

@@ -1,5 +1,6 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
--- The items of a record; see records.lua and batches.lua.
+-- The items of a record; see records.lua and batches.lua. Fields that a batch or a body has too go below the batch, so
+-- that `tshark -T fields` prints their values in the order of the bytes.
 local batch_items = require("batch_items")
 local batches = require("batches")
 local bytes = require("bytes")
@@ -13,23 +14,30 @@ local legacy = require("legacy")
 local link_items = require("link_items")
 local linked_batches = require("linked_batches")
 local links = require("links")
+local record_encoding = require("record_encoding")
 local record_json = require("record_json")
 local record_list = require("record_list")
 local records = require("records")
 local secrets = require("secrets")
-local add, generated, hidden, content = items.add, items.generated, items.hidden, records.content
+local settings = require("settings")
+local topics = require("topics")
+local add, generated, hidden, synonym = items.add, items.generated, items.hidden, items.synonym
+local content = records.content
 local record_items = {}
 
-local KEY = items.part_of("Key", fields.record_key, fields.record_key_text, legacy.message_key, fields.record_control)
-local VALUE = items.part_of("Value", fields.record_value, fields.record_value_text, legacy.message_value)
+local KEY = items.part_of("Key", fields.record_key, fields.record_key_text, legacy.message_key, fields.record_control,
+  fields.key, fields.list_key)
+local VALUE = items.part_of("Value", fields.record_value, fields.record_value_text, legacy.message_value, fields.value,
+  fields.list_value)
+local KEY_ROW, VALUE_ROW = { fields.key, fields.list_key }, { fields.value, fields.list_value }
 record_items.FATE = { fields.record_fate, fields.record_follower, fields.list_fate, fields.record_json }
-local LIST_ROW = { fields.list_record, fields.list_place, fields.list_fate, table.unpack(link_items.IN_LIST) }
-local LOG_OFFSET = { fields.record_assignedOffset, fields.list_place }
+local LOG_OFFSET = { fields.record_assignedOffset, fields.list_place, fields.offset }
 local OFFSET = { fields.record_offset, legacy.offset }
 local LENGTHS = { fields.record_keyLength, fields.record_valueLength }
 local TIME = { fields.record_timestamp, legacy.message_timestamp }
-local ROW = { fields.record, fields.record_fate, fields.record_follower, legacy.record_attributes, legacy.message_size,
-  legacy.message_crc, legacy.message_magic, legacy.message_codec, legacy.message_timestamp_type }
+local ROW = { fields.record, fields.list_record, fields.record_fate, fields.list_fate, fields.record_follower,
+  legacy.record_attributes, legacy.message_size, legacy.message_crc, legacy.message_magic, legacy.message_codec,
+  legacy.message_timestamp_type }
 local MOST_MASKED_TABS = 20
 
 -- Which parts of the current message's records get items.
@@ -51,7 +59,30 @@ local function fate_of(message, batch, record)
   return fate.of(batch.evidence, not message.is_request and batches.offset_of(message, batch, record))
 end
 
--- Returns the tree for the other items.
+local function start_of_label(message, batch, record, offset, word)
+  local place = message.is_unmatched and "(topic and partition unknown)"
+    or ("%s-%.0f"):format(bytes.shown(topics.label(message), 80), message.partition or -1)
+  local remark = record.parts < records.WHOLE and "malformed: " .. batch.failure.text
+    or word and fate.remark(batch.evidence, word)
+  return ("Record [%d] %s@%s%s%s"):format(record.index, place, offset and tostring(offset) or "?",
+    batch.cut and " (unverified)" or "", remark and " (" .. remark .. ")" or "")
+end
+
+local function add_place(message, batch, record, row, offset)
+  local place = items.wanted[fields.list_place] and not message.is_unmatched
+    and topics.place(message, message.partition)
+  if place then generated(row, fields.list_place, batch.tvb, record.start, 0, place .. "@" .. tostring(offset)) end
+  if message.is_request then hidden(row, fields.record_assignedOffset, batch.tvb, record.start, 0, offset) end
+end
+
+local function add_fate(batch, record, row, word)
+  local tvb, at, follower = batch.tvb, record.start, batch.evidence.follower
+  generated(row, fields.record_fate, tvb, at, 0, word)
+  synonym(row, fields.list_fate, tvb, at, 0, word)
+  if follower ~= nil then (follower and generated or hidden)(row, fields.record_follower, tvb, at, 0, follower) end
+end
+
+-- Returns the tree for the other items. `tree` is the batch's.
 local function add_row(message, batch, record, tree)
   local tvb, at = batch.tvb, record.start
   local is_secret = batch.has_secrets or batch.hides_broken
@@ -59,39 +90,31 @@ local function add_row(message, batch, record, tree)
   local size = is_secret and 0 or record.stop - at
   local offset = wants.offset and batches.offset_of(message, batch, record)
   local log_offset = (wants.log_offset or wants.links) and linked_batches.log_offset(message, batch, record)
-  local assigned = message.is_request and log_offset
   local record_links = wants.links and links.of(linked_batches.find(message, batch), log_offset)
   local timestamp = wants.time and timestamp_of(message, batch, record)
   local word = fate_of(message, batch, record)
-  if wants.list_row then record_list.record(message, batch, tvb(at, size), log_offset, record_links, word) end
-  if batch.magic < 2 and batch.codec > 0 then
-    hidden(tree, legacy.offset, tvb, at, 8)
-    hidden(tree, legacy.message_size, tvb, at + 8, 4)
-    batch_items.add_message_aliases(tree, tvb, at, batch.data:byte(at + 17))
-  end
-  local item = add(tree, fields.record, tvb, at, size)
-  if items.visible then
-    local remark = word and not fate.counts(word) and fate.remark(batch.evidence, word)
-    items.begin_label(item, ("Record [%d] %s %s%s%s"):format(record.index, assigned and "assigned offset" or "offset",
-      tostring(assigned or offset), batch.cut and " [unverified]" or "", remark and " [" .. remark .. "]" or ""))
-  end
-  tree = item or tree
-  if word then generated(tree, fields.record_fate, tvb, at, 0, word) end
-  if word and batch.evidence.follower ~= nil then
-    generated(tree, fields.record_follower, tvb, at, 0, batch.evidence.follower)
-  end
-  if assigned then generated(tree, fields.record_assignedOffset, tvb, at, 0, assigned) end
-  if record_links then link_items.add_to_record(record_links, tree, tvb, at) end
-  if offset then generated(tree, fields.record_offset, tvb, at, 0, offset) end
-  if timestamp then
-    items.append_time(generated(tree, fields.record_timestamp, tvb, at, 0, timestamp), timestamp:tonumber())
-  end
+  if log_offset then synonym(tree, fields.offset, tvb, at, 0, log_offset) end
   if batch.magic == 2 then
     if offset then hidden(tree, legacy.offset, tvb, at, 0, offset) end
     if timestamp then items.hidden_time(tree, legacy.message_timestamp, tvb, at, 0, timestamp) end
     hidden(tree, legacy.record_attributes, tvb, record.time_at - 1, 1)
+  elseif batch.codec > 0 then
+    hidden(tree, legacy.offset, tvb, at, 8)
+    hidden(tree, legacy.message_size, tvb, at + 8, 4)
+    batch_items.add_message_aliases(tree, tvb, at, batch.data:byte(at + 17))
   end
-  return tree
+  local item = add(record_list.parent_of_next(message.list, tree), fields.record, tvb, at, size)
+  if items.visible then items.begin_label(item, start_of_label(message, batch, record, log_offset, word)) end
+  local row = item or tree
+  synonym(row, fields.list_record, tvb, at, size)
+  if log_offset then add_place(message, batch, record, row, log_offset) end
+  if word then add_fate(batch, record, row, word) end
+  if record_links then link_items.add(record_links, row, tvb, at) end
+  if offset then hidden(row, fields.record_offset, tvb, at, 0, offset) end
+  if timestamp then
+    items.append_time(generated(row, fields.record_timestamp, tvb, at, 0, timestamp), timestamp:tonumber())
+  end
+  return row
 end
 
 local function add_object(message, batch, record, tree)
@@ -102,14 +125,25 @@ local function add_object(message, batch, record, tree)
     value = secrets.shown_value(batch, record) }))
 end
 
-local function add_key(message, batch, record, tree)
+-- Returns the row of a key or value, or nil. `field` is its short name, and `twin` the other one.
+local function add_content_row(row, label, field, twin, tvb, at, size, data)
+  local text = bytes.text_or_hex(data or "")
+  if data then synonym(row, twin, tvb, at, size, text) end
+  local item = add(row, data and field or twin, tvb, at, size, text)
+  return item and items.visible and item:set_text(label .. ": " .. bytes.label(data, 200)) or item
+end
+
+local function add_key(batch, record, row, tree)
   local tvb, at, size = batch.tvb, record.key_at, math.max(record.key_size, 0)
   local key = content(batch.data, at, record.key_size)
-  items.content(tree, KEY, tvb, at, key)
+  if key and wants.key_row then add_content_row(row, "Key", fields.key, fields.list_key, tvb, at, size, key) end
+  hidden(tree, legacy.message_key, tvb, at, size)
+  items.content(row, KEY, tvb, at, key)
   local control = batches.control_type(batch, key)
-  if control then generated(tree, fields.record_control, tvb, at, size, control) end
-  if items.visible then items.append_label(tree, ": " .. bytes.summary(key, 40)) end
-  if wants.list_key then record_list.key(message.list, tvb(at, size), key, control) end
+  if control then generated(row, fields.record_control, tvb, at, size, control) end
+  if items.visible and (control or key) then
+    items.append_label(row, control and " · control " .. control or " · key " .. bytes.summary(key, 40))
+  end
 end
 
 -- Lua can give a field other bytes only in a tab of their own, and the GUI is slow with many tabs. Returns nil if there
@@ -120,74 +154,85 @@ local function tvb_of_masked(message, value)
   return ByteArray.new(value, true):tvb("Value without credentials")
 end
 
--- Returns the value for the list, which has it after the headers, and how many bytes it covers there.
-local function add_value(message, batch, record, tree)
+-- Returns the value as it is shown.
+local function add_value(message, batch, record, row)
   local tvb, at = batch.tvb, record.value_at
   local value, size = content(batch.data, at, record.value_size), math.max(record.value_size, 0)
   local masked = secrets.masked_value(batch, record, value)
-  if masked then value, size, tvb, at = masked, 0, tvb_of_masked(message, masked), 0 end
-  if secrets.is_secret_value(batch, value) then
-    value, size = "(redacted)", 0
-    items.absent(tree, fields.record_value, batch.tvb, record.value_at, "Value", value)
-  elseif not tvb then
-    items.redacted_content(tree, VALUE, batch.tvb, record.value_at, value)
-  else
-    local item, text_item = items.content(tree, VALUE, tvb, at, value)
-    if wants.json and record.value_size > 0 and not batch.control and record.parts == records.WHOLE then
-      json_values.offer(batch, record, tvb(at, #value), value, item or tree, text_item and item)
-    end
+  local is_secret = secrets.is_secret_value(batch, masked or value)
+  if is_secret or masked then value, size = is_secret and "(redacted)" or masked, 0 end
+  local item = wants.value_row and add_content_row(row, "Value", fields.value, fields.list_value, tvb, at, size, value)
+  if is_secret then
+    items.set_text(hidden(row, fields.record_value, tvb, at, 0), "Value: ", value)
+    return value
   end
-  if items.visible then items.append_label(tree, " = " .. bytes.summary(value, 60)) end
-  return value, size
+  local own_tvb = masked and tvb_of_masked(message, masked)
+  if own_tvb then tvb, at, size = own_tvb, 0, #masked end
+  hidden(row, legacy.message_value, tvb, at, size)
+  local hidden_item = items.content(row, VALUE, tvb, at, value, masked and not own_tvb)
+  if wants.json and size > 0 and not batch.control and record.parts == records.WHOLE then
+    json_values.offer(batch, record, tvb(at, size), value, item or row, hidden_item or row)
+  end
+  return value
 end
 
--- Returns their names. The list says if the value has headers, because the record would seem to have none.
-local function find_conventions(message, batch, record)
+-- Returns their names. The label says if the value has headers, because the record would seem to have none.
+local function find_conventions(message, batch, record, row)
   local timestamp = timestamp_of(message, batch, record)
   local names, with_headers = conventions.of(message, batch, record, timestamp and timestamp:tonumber() or -1)
-  if with_headers and message.list then record_list.headers_in_value(message.list, with_headers) end
+  if with_headers and items.visible then items.append_label(row, " · headers in the value (" .. with_headers .. ")") end
   return names
 end
 
--- A malformed record gets the items of the parts before the mistake.
+-- A malformed record gets the items of the parts before the mistake, and always shows their encoding.
 local function add_record(message, batch, record, tree)
   if record.parts < records.PLACE then return end
-  if wants.row then tree = add_row(message, batch, record, tree) end
+  local row = wants.row and add_row(message, batch, record, tree) or tree
+  local tvb, is_whole = batch.tvb, record.parts == records.WHOLE
+  local shows_encoding = items.visible and (settings.show_lengths or not is_whole)
+  local shows_varints, add_length = shows_encoding and batch.magic == 2, shows_encoding and add or hidden
+  local at = shows_varints and record_encoding.add_start(row, batch, record)
   -- In a malformed record, a wrong length can put a secret in any part.
   if record.parts < ((batch.has_secrets or batch.hides_broken) and records.WHOLE or records.KEY) then return end
-  if wants.lengths then hidden(tree, fields.record_keyLength, batch.tvb, record.key_at, 0, record.key_size) end
-  if wants.key then add_key(message, batch, record, tree) end
-  if record.parts < records.VALUE then return end
-  if wants.lengths then hidden(tree, fields.record_valueLength, batch.tvb, record.value_at, 0, record.value_size) end
-  local value, size
-  if wants.value then value, size = add_value(message, batch, record, tree) end
-  local followed = wants.conventions and record.parts == records.WHOLE and find_conventions(message, batch, record)
-  if wants.headers and record.headers > 0 then header_items.add(message, batch, record, tree) end
-  if wants.list_value then record_list.value(message.list, batch.tvb(record.value_at, size), value) end
-  for i = 1, followed and #followed or 0 do
-    generated(tree, fields.record_convention, batch.tvb, record.start, 0, followed[i])
+  if wants.lengths then
+    at = at or record.key_at - (batch.magic < 2 and 4 or 0)
+    add_length(row, fields.record_keyLength, tvb, at, record.key_at - at, record.key_size)
   end
-  if wants.object and record.parts == records.WHOLE then add_object(message, batch, record, tree) end
+  if wants.key then add_key(batch, record, row, tree) end
+  if record.parts < records.VALUE then return end
+  if wants.lengths then
+    at = record.key_at + math.max(record.key_size, 0)
+    add_length(row, fields.record_valueLength, tvb, at, record.value_at - at, record.value_size)
+  end
+  local value = wants.value and add_value(message, batch, record, row)
+  local followed = wants.conventions and is_whole and find_conventions(message, batch, record, row)
+  if shows_varints then record_encoding.add_header_count(row, batch, record) end
+  if wants.headers and record.headers > 0 then header_items.add(batch, record, row, shows_varints) end
+  if items.visible and not batch.control then items.append_label(row, " · value " .. bytes.summary(value, 40)) end
+  for i = 1, followed and #followed or 0 do
+    generated(row, fields.record_convention, tvb, record.start, 0, followed[i])
+  end
+  if wants.object and is_whole then add_object(message, batch, record, row) end
 end
 
-local function add_only_headers(message, batch, record, tree)
+local function add_only_headers(_, batch, record, tree)
   local hides_broken = batch.has_secrets or batch.hides_broken
   if record.parts >= (hides_broken and records.WHOLE or records.VALUE) and record.headers > 0 then
-    header_items.add(message, batch, record, tree)
+    header_items.add(batch, record, tree)
   end
 end
 
 -- Returns the function that adds the wanted items of this message's records, or false if none is wanted. It takes the
 -- message, the batch, the record and the tree.
-function record_items.prepare(message)
-  local wanted, list = items.wanted, message.list
+function record_items.prepare()
+  local wanted = items.wanted
   wants.json = json_values.are_wanted()
   wants.offset, wants.time, wants.links = wanted[OFFSET], wanted[TIME], wanted[link_items.FIELDS]
-  wants.log_offset, wants.list_row = wanted[LOG_OFFSET], list and wanted[LIST_ROW]
-  wants.row = wants.list_row or wants.offset or wants.time or wants.links or wants.log_offset or wanted[ROW]
-  wants.list_key, wants.list_value = list and wanted[fields.list_key], list and wanted[fields.list_value]
-  wants.key, wants.value = wants.list_key or wanted[KEY], wants.list_value or wants.json or wanted[VALUE]
-  wants.headers, wants.conventions = header_items.prepare(message), wanted[fields.record_convention]
+  wants.log_offset = wanted[LOG_OFFSET]
+  wants.row = wants.offset or wants.time or wants.links or wants.log_offset or wanted[ROW]
+  wants.key, wants.value = wanted[KEY], wants.json or wanted[VALUE]
+  wants.key_row, wants.value_row = wants.key and wanted[KEY_ROW], wants.value and wanted[VALUE_ROW]
+  wants.headers, wants.conventions = header_items.prepare(), wanted[fields.record_convention]
   wants.lengths, wants.object = wanted[LENGTHS], wanted[fields.record_json] and items.is_filtered()
   if wants.row or wants.key or wants.value or wants.lengths or wants.object or wants.conventions then
     return add_record

@@ -25,6 +25,9 @@ local transcript = require("transcript")
 local record_set = {}
 
 local UNREADABLE = "Records may be missing. A record batch cannot be read to its end"
+local CRC_FIELDS = { fields.batch_crc_status, fields.batch_crcBad }
+-- Wireshark does not tell Lua of a filter on _ws.expert, or of -z expert.
+local WANTS_EXPERTS = settings.command_line:find("_ws%.expert") or settings.command_line:find("z\0?expert")
 
 local function part_of(message, batch)
   return { codec = batch.codec, cut = batch.cut, source = message, at = batch.payload_at, size = batch.payload_size }
@@ -62,15 +65,17 @@ local function unpack_batch(message, batch, needs_tvb)
   batch.from, batch.to, batch.is_decompressed = 0, #batch.data, true
 end
 
-local function has_wrong_crc(message, batch)
-  if not batch.readable or batch.cut then return false end
-  if batch.magic < 2 then return not crc.is_right(message.data, batch.start + 12, batch.stop, crc.OF_MESSAGES) end
-  return not crc.is_right(message.data, batch.start + 17, batch.stop, crc.OF_BATCHES)
-end
-
 local function check_inner_crc(_, batch, record)
   batch.has_wrong_inner_crc = batch.has_wrong_inner_crc
     or not crc.is_right(batch.data, record.start + 12, record.stop, crc.OF_MESSAGES)
+end
+
+local function check_crcs(message, batch)
+  local is_old = batch.magic < 2
+  batch.is_crc_right = crc.is_right(message.data, batch.start + (is_old and 12 or 17), batch.stop,
+    is_old and crc.OF_MESSAGES or crc.OF_BATCHES)
+  if is_old and batch.is_decompressed then batches.visit(batch, check_inner_crc) end
+  return not batch.is_crc_right or batch.has_wrong_inner_crc
 end
 
 local function count_selected(message, batch, record)
@@ -125,14 +130,13 @@ local function read_batch(message, tree, set, batch, index, is_aborted)
   local add_record = message.add_record
   local failure = bytes.try(unpack_batch, message, batch, add_record)
   local shows_fate = items.wanted[record_items.FATE] or transcript.is_open
-  local is_crc_wrong, count, broken = (settings.verify_crc or shows_fate) and has_wrong_crc(message, batch), 0, nil
+  local needs_crc = settings.verify_crc or shows_fate or WANTS_EXPERTS or items.wanted[CRC_FIELDS]
+  local is_crc_wrong = needs_crc and batch.readable and not batch.cut and check_crcs(message, batch)
+  local count, broken = 0, nil
   search_batch(message, set, batch, failure)
   if linked_batches.covers(message) then linked_batches.keep(message, set, batch, failure) end
   if is_aborted and batch.readable then batch.aborted = is_aborted(batch) end
-  if shows_fate and batch.readable then
-    if batch.magic < 2 and batch.is_decompressed then batches.visit(batch, check_inner_crc) end
-    batch.evidence = fate_evidence.of(message, set, batch, is_crc_wrong or batch.has_wrong_inner_crc)
-  end
+  if shows_fate and batch.readable then batch.evidence = fate_evidence.of(message, set, batch, is_crc_wrong) end
   if header_statistics.covers(message) and not (failure or batch.cut or batch.control) then
     batches.visit(batch, header_statistics.count_record, message)
   end
@@ -144,7 +148,8 @@ local function read_batch(message, tree, set, batch, index, is_aborted)
 
   local inside, count_item = batch_items.add(message, batch, tree, index)
   if is_crc_wrong then
-    items.expert(inside, "batch.crcBad", "The batch's CRC is wrong")
+    items.expert(inside, "batch.crcBad", batch.is_crc_right and "A compressed message's CRC is wrong"
+      or "The batch's CRC is wrong")
     -- What the first pass learns must not depend on the filter.
     message.malformed = message.malformed or settings.verify_crc
   end
@@ -154,6 +159,7 @@ local function read_batch(message, tree, set, batch, index, is_aborted)
     if broken and add and selection.has_whole_topic(message) then
       -- A wrong length can put a secret in any part.
       batch.hides_broken = broken.parts >= records.PLACE and secrets.may_be_in(batch.data, broken.start, batch.to)
+      batch.failure = failure
       add_record(message, batch, broken, inside)
     end
   end
@@ -186,7 +192,7 @@ end
 
 -- A broken batch gets an expert item, and the next one is read all the same.
 function record_set.read(message, tree, set)
-  if message.add_record == nil then message.add_record = record_items.prepare(message) end
+  if message.add_record == nil then message.add_record = record_items.prepare() end
   if message.learns then fate_evidence.note_set(message, set) end
   local at, index = set.at, 0
   local is_aborted = set.aborted_list and aborted.finder(set.aborted_list, message.data)

@@ -41,6 +41,7 @@ local function varint(data, at, stop, what)
   end
   return value % 2 == 0 and math.floor(value / 2) or -math.floor(value / 2) - 1, after
 end
+records.varint = varint
 
 -- Returns the position after the header at `at`, then the position and size of its name, and those of its value.
 local function read_header(data, at, stop)

@@ -19,16 +19,23 @@ local PREFERENCES = {
     "Missing TCP segments, and connections that another dissector has taken") },
   { "dissect_values", Pref.bool("Dissect JSON values", true, "Pass them to Wireshark's JSON dissector") },
   { "verify_crc", Pref.bool("Verify CRCs", false,
-    "Check the CRC of each batch, which is slow in Lua. Otherwise it is checked only for the fates of records") },
+    "Check the CRC of each batch, which is slow in Lua. Otherwise only the details and filters check it") },
   { "max_uncompressed", Pref.uint("MiB to decompress", 64, "The most for one packet") },
-  { "max_listed_records", Pref.uint("Records listed at the top of a message", 1000, "0 turns the list off") },
+  { "max_listed_records", Pref.uint("Records listed at the top of a message", 1000,
+    "The others are below their batches. 0 puts all records there") },
   { "max_linked_batches", Pref.uint("Batches linked between Produce and Fetch", 1000000,
     "Each takes up to 2 kB. Later batches have no links or assigned offsets, and their fates may be unknown. "
       .. "0 turns all three off") },
-  { "show_lengths", Pref.bool("Show counts and lengths", false, "A malformed message always shows them") },
+  { "show_lengths", Pref.bool("Show counts, lengths and the encoding of records", false,
+    "A malformed message always shows them") },
   { "show_secrets", Pref.bool("Show secrets", false,
     "Show SASL tokens, HMACs, and credentials in configs, records and error messages") },
 }
+
+-- Only Linux has it in a file. Elsewhere it is empty.
+local file = io.open("/proc/self/cmdline", "rb")
+settings.command_line = file and file:read("*a") or ""
+if file then file:close() end
 
 function settings.register(proto)
   for _, row in ipairs(PREFERENCES) do proto.prefs[row[1]] = row[2] end

@@ -37,6 +37,7 @@ local positions, revisited
 
 function stream.reset()
   steps, dissected, replaced, positions, revisited, stream.outcome = {}, {}, {}, {}, nil, nil
+  items.reset()
   messages.reset()
   early_responses.reset()
 end
@@ -227,7 +228,7 @@ end
 -- Only the first pass has a `side` and an `outcome`.
 local function begin_reading(proto, packet, root, side, outcome)
   local budget = budgets.of(packet)
-  items.begin(root, budget.items)
+  items.begin(root, budget.items, not packet.visited)
   json_values.clear()
   transcript.note_packet(packet)
   if packet.visited then notices.forget_deferred() end

@@ -3,14 +3,13 @@
 
 #include <array>
 
+#include "body_records.h"
 #include "draft_items.h"
 #include "fields.h"
 #include "record_items.h"
 #include "record_list.h"
 #include "record_names.h"
-#include "shorter_tree.h"
 #include "typed_header_items.h"
-#include "value_kind.h"
 
 namespace kparse::dissector {
 namespace {
@@ -38,15 +37,9 @@ struct BrokenItems {
     const int id = by_kind[static_cast<std::size_t>(f.kind)], size = static_cast<int>(f.size);
     switch (f.kind) {
       case Kind::key:
-      case Kind::value: {
-        const int text_field = f.kind == Kind::key ? r.key_text : r.value_text;
-        proto_item* const item = out.for_content().bytes(id, at(f), content(f));
-        out.twin_bytes(f.kind == Kind::key ? old.message_key : old.message_value, at(f), size, content(f));
-        if (f.number >= 0 && is_text(content(f))) out.twin_text(text_field, at(f), size, text(content(f)));
-        if (out.all) show_twin_instead(item, text_field);
-        list_broken_part(out, f.kind == Kind::key ? RecordPart::key : RecordPart::value, at(f), content(f));
+      case Kind::value:
+        add_content(out, {f.kind == Kind::key ? RecordPart::key : RecordPart::value, content(f), at(f)});
         break;
-      }
       case Kind::header_map:
         (void)out.bytes(id, at(f), content(f));
         break;
@@ -69,11 +62,10 @@ struct BrokenItems {
     const int begin = at(parts[0]), size = at(value) + static_cast<int>(value.size) - begin;
     const TypedHeader typed = type_of_lone_header(header);
     const Bytes readable = readable_value(header, typed);
-    const ItemWriter inside = out.below(add_header_row(out, header, readable, begin, size), subtrees.record_headers);
+    const ItemWriter inside = open_header(out, header, header.name, readable, begin, size);
     inside.twin_text(old_record_names().header, begin, size, header_pair(header, out.pinfo));
     for (const Field& part : parts.first(parts.size() - 1)) add_field(inside, part);
     show_header_value_as_text(inside, add_header_value(inside, header, at(value)));
-    list_header(out, {header.name, readable}, header.name, begin, size);
     inside.twin_bytes(old_record_names().header_value, at(value), static_cast<int>(value.size), header.value);
   }
 
@@ -101,9 +93,13 @@ void add_broken_record(ItemWriter out, const BrokenRecord& record, Bytes bytes, 
   if (record.begin == record.end) return;
   const int base = place.at, at = base + static_cast<int>(record.begin);
   const int size = out.hides ? 0 : static_cast<int>(record.end - record.begin);
-  list_broken_record(place, at, size);
-  if (displayed(out.tree) || asked_for(fields.record.row))
-    out.tree = add_branch(out.tree, fields.record.row, subtrees.record, out.tvb, at, size, record.description.c_str());
+  list_broken_record();
+  const RecordSet& set = place.set;
+  const char* const label = set.unmatched()
+                                ? record.description.c_str()
+                                : wmem_strdup_printf(out.pinfo->pool, "%s (%s-%d)", record.description.c_str(),
+                                                     topic_label(set, out.pinfo), set.partition);
+  out.tree = add_record_row(out, at, size, label);
   const BrokenItems items{bytes, base};
   std::size_t next = 0, end = record.begin;
   // After a wrong length, any field may hold a secret.

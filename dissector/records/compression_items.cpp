@@ -124,7 +124,8 @@ proto_item* add_part_field(const ItemWriter& out, std::size_t index, const Frami
     case FT_BYTES:
       return proto_tree_add_item(out.tree, id, out.tvb, at, size, ENC_NA);
     case FT_STRINGZ:
-      return proto_tree_add_item(out.tree, id, out.tvb, at, size, ENC_ISO_8859_1);
+      return out.text(id, at, size,
+                      reinterpret_cast<char*>(tvb_get_string_enc(out.pinfo->pool, out.tvb, at, size, ENC_ISO_8859_1)));
     case FT_BOOLEAN:
       return proto_tree_add_boolean(out.tree, id, out.tvb, at, size, static_cast<std::uint32_t>(part.value));
     case FT_UINT64:

@@ -58,7 +58,8 @@ void register_decoded_fields(int proto) {
       row(key.field, "Field", "kparse.record.key.field", "\"path: value\" for each field of the decoded key"),
       row(value.schema, "Schema", "kparse.record.value.schema", "Name of the value's Avro type or Protobuf message"),
       row(value.json, "Decoded Value", "kparse.record.value.json", "The decoded value as JSON"),
-      row(value.field, "Field", "kparse.record.value.field", "\"path: value\" for each field of the decoded value")};
+      row(value.field, "Field", "kparse.record.value.field",
+          "\"path: value\" for each field of a decoded or JSON value")};
   proto_register_field_array(proto, rows.data(), static_cast<int>(rows.size()));
 }
 
@@ -97,6 +98,11 @@ void add_decoded_items(const ItemWriter& out, proto_item* item, RecordPart part,
   if (!value.decoded()) return;
   inside.twin_text(ids.json, at, size, value.json);
   add_json_fields(ids.field, out.tvb, at, size, value.json, out.pinfo, inside.tree);
+}
+
+void add_member_items(const ItemWriter& out, proto_item* item, Bytes json, int at) {
+  add_json_fields(decoded_fields[static_cast<std::size_t>(RecordPart::value)].field, out.tvb, at,
+                  static_cast<int>(json.size()), text(json), out.pinfo, out.below(item, subtrees.value).tree, true);
 }
 
 }  // namespace kparse::dissector

@@ -21,5 +21,7 @@ void load_schemas(const char* folder);
 /// Adds the items below `item`, which is that of the `size` bytes at `at`.
 void add_decoded_items(const ItemWriter& out, proto_item* item, RecordPart part, const DecodedValue& value, int at,
                        int size);
+/// Adds one row below `item` for each member of a value that is plain JSON, and that stands at `at`.
+void add_member_items(const ItemWriter& out, proto_item* item, Bytes json, int at);
 
 }  // namespace kparse::dissector

@@ -13,7 +13,6 @@
 #include "kparse/wrappers.h"
 #include "preferences.h"
 #include "record_items.h"
-#include "record_list.h"
 #include "typed_header_items.h"
 #include "value_kind.h"
 
@@ -41,7 +40,7 @@ KeyScheme scheme_of(std::int32_t key, DraftForm form) noexcept {
   return form == DraftForm::int32 && key >= 0 ? KeyScheme::classes : KeyScheme::signs;
 }
 
-void add_int_header(const ItemWriter& out, const IntHeader& h, DraftForm form, int key_at, int length_at, int value_at, bool listed) {
+bool add_int_header(const ItemWriter& out, const IntHeader& h, DraftForm form, int key_at, int length_at, int value_at) {
   const Fields::Record& f = fields.record;
   const std::string_view name = names().name_of(h.key);
   const char* const shown = name.empty() ? wmem_strdup_printf(out.pinfo->pool, "%d", h.key)
@@ -50,31 +49,32 @@ void add_int_header(const ItemWriter& out, const IntHeader& h, DraftForm form, i
   const RecordHeader header{wmem_strdup_printf(out.pinfo->pool, "%d", h.key), shown_header({name, h.value}).value};
   const int value_size = is_redacted(header) ? 0 : static_cast<int>(h.value.size());
   const int size = value_at + value_size - key_at, key_size = length_at - key_at;
-  if (is_redacted(header)) uncover(out.tree);
   const TypedHeader typed = type_of_lone_header(header);
   const Bytes readable = readable_value(header, typed);
-  const ItemWriter one = out.below(add_header_row(out, {shown, header.value}, readable, key_at, size), subtrees.record_headers);
+  const ItemWriter one = open_header(out, header, shown, readable, key_at, size);
   (void)one.number(f.header_key, key_at, key_size, h.key);
   if (!name.empty()) generated(one.text(f.header_registered, key_at, key_size, name));
   generated(one.text(f.header_range, key_at, key_size, range_of(h.key, scheme_of(h.key, form))));
   (void)one.number(f.header_value_length, length_at, value_at - length_at,
                    h.value.data() ? static_cast<std::int64_t>(h.value.size()) : -1);
   show_header_value_as_text(one, add_header_value(one, header, value_at));
-  if (listed) list_header(out, {header.name, readable}, shown, key_at, size);
   add_header_field(one, name, header.value, value_at, value_size);
+  return is_redacted(header);
 }
 
-void add_int_headers(const ItemWriter& out, const DraftMessage& m, Bytes message, int at, bool listed) {
+bool add_int_headers(const ItemWriter& out, const DraftMessage& m, Bytes message, int at) {
   const auto place = [&](const std::uint8_t* p) { return at + static_cast<int>(p - message.data()); };
   const std::uint8_t* next = m.headers.data();
   const std::uint8_t* const end = next + m.headers.size();
   IntHeaderReader reader(m);
+  bool has_secret = false;
   for (IntHeader h; reader.next(h) && !full(out.tree);) {
     const std::uint8_t* const after_key = after_int(next, end, m.form);
     const std::uint8_t* const value = after_int(after_key, end, m.form);
-    add_int_header(out, h, m.form, place(next), place(after_key), place(value), listed);
+    has_secret |= add_int_header(out, h, m.form, place(next), place(after_key), place(value));
     next = value + h.value.size();
   }
+  return has_secret;
 }
 
 /// The profiles with a map take any bytes for one, and so fit a message with integer keys too.
@@ -83,7 +83,7 @@ bool has_unreadable_map(const DraftMessage& m) noexcept {
 }
 
 /// The map of the first weeks: names and values as they stand there, without what the form escapes.
-void add_map(const ItemWriter& out, Bytes map, Bytes message, int at, bool listed) {
+void add_map(const ItemWriter& out, Bytes map, Bytes message, int at) {
   const Fields::Record& f = fields.record;
   const auto place = [&](std::string_view s) {
     return at + static_cast<int>(reinterpret_cast<const std::uint8_t*>(s.data()) - message.data());
@@ -101,7 +101,7 @@ void add_map(const ItemWriter& out, Bytes map, Bytes message, int at, bool liste
                                                                          : place(e.value) + static_cast<int>(e.value.size());
     const TypedHeader typed = type_of_lone_header(header);
     const Bytes readable = readable_value(header, typed);
-    const ItemWriter one = out.below(add_header_row(out, header, readable, begin, end - begin), subtrees.record_headers);
+    const ItemWriter one = open_header(out, header, header.name, readable, begin, end - begin);
     (void)one.text(f.header_name, begin, static_cast<int>(e.name.size()), text(name.view()));
     const Bytes escaped{reinterpret_cast<const std::uint8_t*>(e.value.data()), e.value.size()};
     proto_item* const bytes = e.null                ? nullptr
@@ -111,7 +111,6 @@ void add_map(const ItemWriter& out, Bytes map, Bytes message, int at, bool liste
     else if (is_text(shown)) one.twin_text(f.header_value_text, begin, end - begin, text(shown));
     show_header_value_as_text(one, bytes);
     add_header_field(one, text(name.view()), shown, begin, end - begin);
-    if (listed) list_header(out, {header.name, readable}, header.name, begin, end - begin);
   }
 }
 
@@ -142,22 +141,24 @@ void load_header_register(const char* path) {
   g_free(content);
 }
 
-void add_draft_headers(const ItemWriter& out, const DraftMessage& m, Bytes message, int at, bool listed) {
+bool add_draft_headers(const ItemWriter& out, const DraftMessage& m, Bytes message, int at) {
   const auto place = [&](Bytes part) { return at + static_cast<int>(part.data() - message.data()); };
   const auto size = [](Bytes part) { return static_cast<int>(part.size()); };
-  if (m.headers_length_field.empty()) return;
+  if (m.headers_length_field.empty()) return false;
   (void)out.number(fields.record.headers_length, place(m.headers_length_field), size(m.headers_length_field),
                    size(m.count_field) + size(m.headers));
   if (!m.count_field.empty()) {
     (void)out.number(fields.record.header_count, place(m.count_field), size(m.count_field), m.header_count);
-    add_int_headers(out, m, message, at, listed);
-  } else if (!m.headers.empty()) {
+    return add_int_headers(out, m, message, at);
+  }
+  if (!m.headers.empty()) {
     proto_item* const map = may_hold_credential(m.headers) ? out.redacted(fields.record.header_map, place(m.headers))
                                                            : out.bytes(fields.record.header_map, place(m.headers), m.headers);
-    add_map(out.below(map, subtrees.record_headers), m.headers, message, at, listed);
+    add_map(out.below(map, subtrees.record_headers), m.headers, message, at);
     if (has_unreadable_map(m))
       suggest_draft_profile(message, out.pinfo, map ? map : out.tree, "The headers are no map of strings. To read them");
   }
+  return false;
 }
 
 bool fits_profile(Bytes message) {

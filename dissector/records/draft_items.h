@@ -13,8 +13,9 @@ namespace kparse::dissector {
 /// The user's names of header keys; "": the drafts' own sample alone. Tells the user what is wrong with the file.
 void load_header_register(const char* path);
 
-/// The headers of a draft message, which begins at `at` of the writer's bytes. `listed`: also for the list of records.
-void add_draft_headers(const ItemWriter&, const DraftMessage&, Bytes message, int at, bool listed);
+/// The headers of a draft message, which begins at `at` of the writer's bytes. Returns whether one
+/// with an integer key was redacted.
+[[nodiscard]] bool add_draft_headers(const ItemWriter&, const DraftMessage&, Bytes message, int at);
 
 /// The profile of the preference can read the message.
 [[nodiscard]] bool fits_profile(Bytes message);

@@ -89,8 +89,11 @@ void add_header_field(const ItemWriter& out, std::string_view name, Bytes value,
   const auto found = header_fields().find(name);
   if (found == header_fields().end() || !out.wants(found->second->id)) return;
   const int id = found->second->id;
-  generated(value.data() ? out.text(id, at, size, text_or_hex(value, out.pinfo))
-                         : proto_tree_add_string_format_value(out.tree, id, out.tvb, at, 0, "", "(null)"));
+  proto_item* const item = value.data()
+                               ? out.text(id, at, size, text_or_hex(value, out.pinfo))
+                               : proto_tree_add_string_format_value(out.tree, id, out.tvb, at, 0, "", "(null)");
+  // Other headers can be made a column by their own row.
+  fits_field_name(name) ? hidden(item) : generated(item);
 }
 
 }  // namespace kparse::dissector

@@ -23,31 +23,29 @@ std::optional<std::int64_t> log_offset(const RecordSet& set, const LinkedBatch* 
   return saturated_sum(batch->first, std::int64_t{record.index});
 }
 
-RecordLinks wanted_links(const ItemWriter& out, const LinkFields& ids, const LinkedBatch& batch, const Record& record) {
-  if (!out.wants(ids.packet_field(batch)) && !out.wants(ids.delay)) return {};
-  return capture()->links.links_of(batch, record);
-}
-
-LinkItems add_link(const ItemWriter& out, const LinkFields& ids, const LinkedBatch& batch, const LinkedBatch& other) {
-  LinkItems items;
-  if (const int field = ids.packet_field(batch); out.wants(field)) {
-    const Pdu& message = *other.message;
-    items.packet = generated(proto_tree_add_uint(out.tree, field, out.tvb, 0, 0, shown_in(message, out.pinfo)));
-    const std::string_view client = (message.exchange ? message.exchange->request : &message)->words->client_id;
-    if (out.all && !client.empty() && printable_utf8(client))
-      proto_item_append_text(items.packet, " (%s)", text_to_copy(client, out.pinfo));
-  }
-  if (out.wants(ids.delay)) {
-    const nstime_t delay = time_of_ns(batch.produced() ? other.time_ns - batch.time_ns : batch.time_ns - other.time_ns);
-    items.delay = generated(proto_tree_add_time(out.tree, ids.delay, out.tvb, 0, 0, &delay));
-  }
-  return items;
-}
-
 void add_link_items(const ItemWriter& out, const LinkedBatch& batch, const Record& record) {
-  const LinkFields ids{fields.record.produced_in, fields.record.fetched_in, fields.record.delay};
-  const RecordLinks links = wanted_links(out, ids, batch, record);
-  for (const LinkedBatch* other : std::span(links.batches).first(links.count)) add_link(out, ids, batch, *other);
+  const int packet_field = batch.produced() ? fields.record.fetched_in : fields.record.produced_in;
+  const int packet_twin = batch.produced() ? fields.list.fetched_in : fields.list.produced_in;
+  if (!out.wants(packet_field) && !asked_for(packet_twin) && !out.wants(fields.record.delay) &&
+      !asked_for(fields.list.delay))
+    return;
+  const RecordLinks links = capture()->links.links_of(batch, record);
+  for (const LinkedBatch* other : std::span(links.batches).first(links.count)) {
+    const Pdu& message = *other->message;
+    const std::uint32_t packet = shown_in(message, out.pinfo);
+    if (out.wants(packet_field)) {
+      proto_item* const item = generated(proto_tree_add_uint(out.tree, packet_field, out.tvb, 0, 0, packet));
+      const std::string_view client = (message.exchange ? message.exchange->request : &message)->words->client_id;
+      if (out.all && !client.empty() && printable_utf8(client))
+        proto_item_append_text(item, " (%s)", text_to_copy(client, out.pinfo));
+    }
+    if (asked_for(packet_twin)) hidden(proto_tree_add_uint(out.tree, packet_twin, out.tvb, 0, 0, packet));
+    const nstime_t delay =
+        time_of_ns(batch.produced() ? other->time_ns - batch.time_ns : batch.time_ns - other->time_ns);
+    if (out.wants(fields.record.delay))
+      generated(proto_tree_add_time(out.tree, fields.record.delay, out.tvb, 0, 0, &delay));
+    if (asked_for(fields.list.delay)) hidden(proto_tree_add_time(out.tree, fields.list.delay, out.tvb, 0, 0, &delay));
+  }
   if (!links.complete && out.all)
     expert_add_info_format(out.pinfo, out.tree, &experts.limit, "Only the first %zu links of this record are shown",
                            links.count);

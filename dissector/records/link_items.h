@@ -14,24 +14,7 @@ namespace kparse::dissector {
 [[nodiscard]] std::optional<std::int64_t> log_offset(const RecordSet& set, const LinkedBatch* batch,
                                                      const Record& record) noexcept;
 
-/// One link of a record, as the body and the list both show it. Each has fields of its own.
-struct LinkItems {
-  proto_item* packet = nullptr;  ///< Null if it is not wanted, like `delay`.
-  proto_item* delay = nullptr;
-};
-struct LinkFields {
-  int produced_in = -1, fetched_in = -1, delay = -1;
-
-  [[nodiscard]] int packet_field(const LinkedBatch& batch) const noexcept {
-    return batch.produced() ? fetched_in : produced_in;
-  }
-};
-/// Empty unless `out` wants one of the fields.
-[[nodiscard]] RecordLinks wanted_links(const ItemWriter& out, const LinkFields& ids, const LinkedBatch& batch,
-                                       const Record& record);
-LinkItems add_link(const ItemWriter& out, const LinkFields& ids, const LinkedBatch& batch, const LinkedBatch& other);
-
-/// All links of a record in the body.
+/// Both names of each link, and its delay.
 void add_link_items(const ItemWriter& out, const LinkedBatch& batch, const Record& record);
 /// Says so if the limit on linked batches affects this set.
 void report_link_limit(const RecordSet& set, packet_info* pinfo, proto_item* item);

@@ -7,9 +7,9 @@
 #include "draft_items.h"
 #include "experts.h"
 #include "fields.h"
+#include "hidden_credentials.h"
 #include "kparse/crc.h"
 #include "protocol/records/message.h"
-#include "record_list.h"
 #include "record_names.h"
 
 namespace kparse::dissector {
@@ -64,14 +64,16 @@ void add_message_content(const ItemWriter& out, const RecordWants& wants, const 
     if (!is_draft(message))
       out.twin_bytes(old_record_names().message_key, key_at - 4, 4 + static_cast<int>(m->key.size()), m->key);
   }
-  if (is_draft(message) && wants.headers) add_draft_headers(out, *m, message, at, record && wants.list);
+  if (is_draft(message) && wants.headers && add_draft_headers(out, *m, message, at)) {
+    uncover(out.tree);
+    if (record) uncover(record->batch_tree);
+  }
   const int value_at =
       add_length(record ? fields.record.value_length : fields.batch.value_length, m->value_length_field, m->value);
   if (record)
     record->add_value(value_at);
   else if (wants.compression)
     add_compression(out, codec, m->value, value_at);
-  if (record && wants.list) list_value(*record, value_at);
   const int value_end = value_at + static_cast<int>(m->value.size());
   out.undecoded(value_end, end - value_end);
   if (record) record->add_conventions();
@@ -125,7 +127,7 @@ void add_plain_message(const RecordWants& wants, const Batch& batch, const Recor
                        const RecordPlace& place, proto_tree* tree) {
   RecordItems items(wants, batch, record, place, tree);
   items.open_row({record, timestamp_at, static_cast<std::uint32_t>(message.size() - timestamp_at)});
-  items.out.for_content().unseen(fields.record.offset, place.at, 8, record.offset);
+  items.out.unseen(fields.record.offset, place.at, 8, record.offset);
   add_timestamp(items.out, fields.record.timestamp, record.timestamp, message, place.at);
   add_message_content(items.out, wants, &items, batch.codec, message, place.at);
 }
@@ -143,10 +145,10 @@ void add_inner_message(const RecordWants& wants, const Batch& batch, const Recor
 
   const auto wire_offset = load_be<std::int64_t>(message.data());
   if (message[magic_at] == 0 && wire_offset == row.record.offset) {
-    (void)out.for_content().number(f.offset, at, 8, wire_offset);
+    (void)out.number(f.offset, at, 8, wire_offset);
   } else {
     (void)out.number(f.offset_delta, at, 8, wire_offset);
-    (void)out.for_content().made_up(f.offset, at, 8, row.record.offset);
+    (void)out.made_up(f.offset, at, 8, row.record.offset);
   }
   out.twin(old.offset, at, 8, wire_offset);
   const auto size = message_format::message_size.read(message);

@@ -3,7 +3,9 @@
 
 #include <algorithm>
 #include <array>
+#include <cinttypes>
 
+#include "body_records.h"
 #include "convention_items.h"
 #include "decoded_values.h"
 #include "fields.h"
@@ -27,30 +29,60 @@
 namespace kparse::dissector {
 namespace {
 
-struct Part {
-  int field, text_field, old_field;
-  Bytes bytes;
-  int at;
-  int old_before;  ///< bytes of its length that the old item covers too
-  std::string_view json;
-  bool secret;
-};
+/// The value for filters and columns: what a schema or Kafka's own layout makes of the bytes, or else these.
+std::string_view content_text(const RecordContent& c, packet_info* pinfo) {
+  if (c.secret) return "(redacted)";
+  if (c.by_schema.decoded()) return text_or_hex(c.by_schema.bytes(), pinfo);
+  return c.json.empty() ? text_or_hex(c.bytes, pinfo) : c.json;
+}
 
-proto_item* add_part(const ItemWriter& out, const Part& p) {
-  proto_item* item = nullptr;
-  if (p.secret) {
-    item = out.for_content().redacted(p.field, p.at);
+proto_item* add_content_row(const ItemWriter& out, const RecordContent& c) {
+  const bool is_key = c.part == RecordPart::key, is_null = !c.bytes.data();
+  if (is_key && is_null) return nullptr;
+  const int listed = is_key ? fields.list.key : fields.list.value;
+  const int field = is_null ? listed : is_key ? fields.record.short_key : fields.record.short_value;
+  const int size = c.secret ? 0 : static_cast<int>(c.bytes.size());
+  if (!is_null && asked_for(listed)) out.twin_text(listed, c.at, size, content_text(c, out.pinfo));
+  if (!out.wants(field)) return nullptr;
+  proto_item* const row = out.text(field, c.at, size, content_text(c, out.pinfo));
+  if (!out.all || c.secret || c.by_schema.decoded() || !c.json.empty()) return row;
+  TextLine line;
+  put_content(line, c.bytes, out.pinfo);
+  proto_item_set_text(row, "%s: %s", is_key ? "Key" : "Value", line.text());
+  return row;
+}
+
+/// "Record [0] orders-1@703 (aborted) · key k · name=value · value v"
+void put_record_label(TextLine& line, const RecordItems& items, std::optional<std::int64_t> offset, const RecordFate& fate) {
+  constexpr std::size_t topic_bytes = 80;
+  const RecordPlace& place = items.place;
+  line.put("Record [");
+  line.put(std::int64_t{items.record.index});
+  line.put("] ");
+  if (place.set.unmatched()) {
+    line.put("(topic and partition unknown)");
   } else {
-    item = out.for_content().bytes(p.field, p.at, p.bytes);
-    if (p.bytes.data() && out.wants_twin(p.text_field) && is_text(p.bytes))
-      out.twin_text(p.text_field, p.at, static_cast<int>(p.bytes.size()), text(p.bytes));
-    const int size = static_cast<int>(p.bytes.size());
-    out.twin_bytes(p.old_field, p.at - p.old_before, size + p.old_before, p.bytes);
+    line.put_escaped(topic_label(place.set, place.pinfo), topic_bytes);
+    line.put("-");
+    line.put(std::int64_t{place.set.partition});
   }
-  if (p.json.empty()) return item;
-  proto_tree* const inside = out.all && item ? proto_item_add_subtree(item, subtrees.payload) : out.tree;
-  add_json(out.tvb, p.at, p.secret ? 0 : static_cast<int>(p.bytes.size()), p.json, out.pinfo, inside);
-  return item;
+  line.put("@");
+  offset ? line.put(*offset) : line.put("?");
+  if (place.set.cut && is_cut(items.batch)) line.put(" (unverified)");
+  if (const char* const remark = fate.remark(place.pinfo)) {
+    line.put(" (");
+    line.put(remark);
+    line.put(")");
+  }
+  put_record_summary(line, items.batch, items.record, items.decoded);
+}
+
+void add_place(const ItemWriter& out, const RecordSet& set, int at, std::int64_t offset) {
+  out.for_filters().twin(fields.any_offset, at, 0, offset);
+  const bool knows_partition = !set.unmatched() && (!set.name.empty() || set.id);
+  if (!knows_partition || !out.wants(fields.list.place)) return;
+  generated(out.text(fields.list.place, at, 0,
+                     wmem_strdup_printf(out.pinfo->pool, "%s-%d@%" PRId64, topic_label(set, out.pinfo), set.partition, offset)));
 }
 
 /// Where the fields of a record are in the tvb. The library has checked the record.
@@ -93,14 +125,13 @@ void add_headers(const RecordItems& items, RecordCursor<RecordFields&>& cursor, 
     const int value_at = in[header_value].at, end = value_at + static_cast<int>(covered.size());
     const TypedHeader read = typed.read(h);
     const Bytes readable = readable_value(h, read);
-    const ItemWriter one = out.below(add_header_row(out, h, readable, name_length.at, end - name_length.at), subtrees.record_headers);
+    const ItemWriter one = open_header(out, h, h.name, readable, name_length.at, end - name_length.at, items.wants.list);
     if (one.wants_twin(old.header)) one.twin_text(old.header, name_at, end - name_at, header_pair(h, out.pinfo));
     add_layout(items.wants, one, f.header_key_length, name_length);
     (void)one.text(f.header_name, name_at, name_size, h.name);
     add_layout(items.wants, one, f.header_value_length, in[header_value_length]);
     proto_item* const value = add_header_value(one, h, value_at);
     if (!is_redacted(h)) add_typed_header_items(one, h, read, value_at);
-    if (items.wants.list) list_header(out, {h.name, readable}, h.name, name_length.at, end - name_length.at);
     if (items.wants.subdissect && !is_redacted(h)) dissect_header_value(one, value, h, value_at);
     show_header_value_as_text(one, value);
     one.twin_text(old.header_key, name_at, name_size, h.name);
@@ -109,6 +140,32 @@ void add_headers(const RecordItems& items, RecordCursor<RecordFields&>& cursor, 
 }
 
 }  // namespace
+
+ItemWriter open_header(const ItemWriter& out, const RecordHeader& header, std::string_view label, Bytes readable, int at,
+                       int size, bool has_row) {
+  const ItemWriter inside =
+      out.below(has_row ? add_header_row(out, header, label, readable, at, size) : nullptr, subtrees.record_headers);
+  if (inside.wants_twin(fields.record.header))
+    inside.twin_text(fields.record.header, at, size, header_pair({label, header.value}, out.pinfo));
+  return inside;
+}
+
+proto_item* add_content(const ItemWriter& out, const RecordContent& c, bool has_row) {
+  const Fields::Record& f = fields.record;
+  const bool is_key = c.part == RecordPart::key;
+  const int size = c.secret ? 0 : static_cast<int>(c.bytes.size());
+  proto_item* const row = has_row ? add_content_row(out.for_content(), c) : nullptr;
+  const int bytes_field = is_key ? f.key : f.value, text_field = is_key ? f.key_text : f.value_text;
+  hidden(c.secret ? out.redacted(bytes_field, c.at) : out.bytes(bytes_field, c.at, c.bytes));
+  if (!c.secret) {
+    if (c.bytes.data() && out.wants_twin(text_field) && is_text(c.bytes)) out.twin_text(text_field, c.at, size, text(c.bytes));
+    out.twin_bytes(is_key ? old_record_names().message_key : old_record_names().message_value, c.at - c.length_size,
+                   size + c.length_size, c.bytes);
+  }
+  if (!c.json.empty()) add_json(out.tvb, c.at, size, c.json, out.pinfo, out.below(row, subtrees.payload).tree);
+  add_decoded_items(out, row, c.part, c.by_schema, c.at, static_cast<int>(c.bytes.size()));
+  return row;
+}
 
 proto_item* add_header_value(const ItemWriter& out, const RecordHeader& h, int at) {
   const Fields::Record& f = fields.record;
@@ -132,16 +189,12 @@ ItemWriter RecordPlace::writer(proto_tree* tree, const RecordWants& wants) const
 
 RecordItems::RecordItems(const RecordWants& w, const Batch& b, const Record& r, const RecordPlace& p, proto_tree* tree)
     : wants(w), batch(b), record(shown_record(r)), place(p),
-      decoded(w.content ? decode_record(b, record, p.set.name, w.schemas) : Decoded{}), out(p.writer(tree, w)), is_masked(&record != &r) {
+      decoded(w.content ? decode_record(b, record, p.set.name, w.schemas) : Decoded{}), out(p.writer(tree, w)), batch_tree(tree),
+      is_masked(&record != &r) {
   if (record.value.data() == r.value.data()) return;
   const std::size_t size = record.value.size();
   const auto* const copy = static_cast<const std::uint8_t*>(wmem_memdup(p.pinfo->pool, record.value.data(), size));
   masked_value = tvb_new_child_real_data(p.tvb, copy, static_cast<unsigned>(size), static_cast<int>(size));
-}
-
-std::pair<ItemWriter, int> RecordItems::value_writer(int at) const {
-  if (!masked_value) return {out, at};
-  return {{out.tree, masked_value, out.pinfo, out.all, out.hides}, 0};
 }
 
 void RecordItems::open_row(const RecordRow& row) {
@@ -151,25 +204,16 @@ void RecordItems::open_row(const RecordRow& row) {
   const int at = place.at + static_cast<int>(row.at);
   const int size = is_masked || decoded.key_secret || decoded.value_secret ? 0 : static_cast<int>(row.size);
   const RecordFate fate = place.fate ? place.fate->of(record) : RecordFate{};
-  if (wants.list) list_record(*this, at, size, offset, fate);
-  if (displayed(out.tree) || asked_for(f.row)) {
-    TextLine line;
-    line.put("Record [");
-    line.put(std::int64_t{record.index});
-    line.put(assigned ? "] assigned offset " : "] offset ");
-    line.put(offset.value_or(record.offset));
-    if (place.set.cut && is_cut(batch)) line.put(" [unverified]");
-    if (!counts(fate.fate)) {
-      line.put(" [");
-      line.put(fate.remark(place.pinfo));
-      line.put("]");
-    }
-    line.put(": ");
-    put_record_summary(line, batch, record, decoded);
-    out.tree = add_branch(out.tree, f.row, subtrees.record, place.tvb, at, size, line.text());
+  TextLine label;
+  if (displayed(out.tree)) put_record_label(label, *this, offset, fate);
+  out.tree = add_record_row(out, at, size, label.text());
+  if (wants.list && offset) add_place(out.for_content(), place.set, at, *offset);
+  if (wants.fate) {
+    generated(out.text(f.fate, at, 0, name_of(fate.fate)));
+    out.for_filters().twin_text(fields.list.fate, at, 0, name_of(fate.fate));
   }
-  if (out.wants(f.fate)) generated(out.text(f.fate, at, 0, name_of(fate.fate)));
-  if (fate.follower) (void)out.made_up(f.follower, at, 0, *fate.follower);
+  if (fate.follower == true) (void)out.made_up(f.follower, at, 0, 1);
+  if (fate.follower == false) out.unseen(f.follower, at, 0, 0);
   if (assigned) (void)out.made_up(f.assigned_offset, at, 0, *offset);
   if (place.linked) add_link_items(out, *place.linked, record);
   if (out.wants_twin(f.json)) out.twin_text(f.json, at, 0, record_json(place.set, batch, record, decoded, offset, fate));
@@ -177,25 +221,22 @@ void RecordItems::open_row(const RecordRow& row) {
 
 void RecordItems::add_key(int at) const {
   if (!wants.content) return;
-  const Fields::Record& f = fields.record;
-  proto_item* const item = add_part(out, {f.key, f.key_text, old_record_names().message_key, record.key, at,
-                                          batch.magic < 2 ? 4 : 0, decoded.key, decoded.key_secret});
-  add_decoded_items(out, item, RecordPart::key, decoded.schema_key, at, static_cast<int>(record.key.size()));
-  if (out.all) show_twin_instead(item, f.key_text);
-  if (wants.list) list_key(*this, at);
+  add_content(out, {RecordPart::key, record.key, at, batch.magic < 2 ? 4 : 0, decoded.key, decoded.schema_key, decoded.key_secret},
+              wants.list);
   if (batch.control)
-    generated(out.text(f.control, at, static_cast<int>(record.key.size()), control_type_name(record.control_type)));
+    generated(out.text(fields.record.control, at, static_cast<int>(record.key.size()), control_type_name(record.control_type)));
 }
 
 void RecordItems::add_value(int at) const {
   if (!wants.content) return;
-  const Fields::Record& f = fields.record;
-  const auto [to, start] = value_writer(at);
-  proto_item* const item = add_part(to, {f.value, f.value_text, old_record_names().message_value, record.value, start,
-                                         batch.magic < 2 && !masked_value ? 4 : 0, decoded.value, decoded.value_secret});
-  add_decoded_items(to, item, RecordPart::value, decoded.schema_value, start, static_cast<int>(record.value.size()));
-  if (wants.subdissect && !batch.control && !decoded.value_secret) dissect_value(to, item, record, place.set.name, start);
-  if (out.all) show_twin_instead(item, f.value_text);
+  const ItemWriter to{out.tree, masked_value ? masked_value : out.tvb, out.pinfo, out.all, out.hides};
+  const int start = masked_value ? 0 : at, length_size = batch.magic < 2 && !masked_value ? 4 : 0;
+  proto_item* const row = add_content(
+      to, {RecordPart::value, record.value, start, length_size, decoded.value, decoded.schema_value, decoded.value_secret}, wants.list);
+  if (!wants.subdissect || batch.control || decoded.value_secret) return;
+  const Bytes json = dissect_value(to, row, record, place.set.name, start);
+  if (!json.empty() && !decoded.schema_value.decoded())
+    add_member_items(to, row, json, start + static_cast<int>(record.value.size() - json.size()));
 }
 
 void RecordItems::add_conventions() const {
@@ -222,7 +263,7 @@ void add_record(const RecordWants& w, const Batch& b, const RecordRow& row, cons
   add_time(out.tree, out.made_up(f.timestamp, time.at, time.size, r.timestamp), p.tvb, time.at, time.size, r.timestamp);
   out.twin_time(old.message_timestamp, time.at, time.size, r.timestamp);
   add_layout(w, out, f.offset_delta, offset);
-  (void)out.for_content().made_up(f.offset, offset.at, offset.size, r.offset);
+  (void)out.made_up(f.offset, offset.at, offset.size, r.offset);
   out.twin(old.offset, offset.at, offset.size, r.offset);
   if (r.sequence >= 0) (void)out.made_up(f.sequence, offset.at, offset.size, r.sequence);
   add_layout(w, out, f.key_length, in[key_length]);
@@ -230,7 +271,6 @@ void add_record(const RecordWants& w, const Batch& b, const RecordRow& row, cons
   add_layout(w, out, f.value_length, in[value_length]);
   items.add_value(in[value].at);
   if (w.headers) add_headers(items, cursor, in);
-  if (w.list) list_value(items, in[value].at);
   items.add_conventions();
 }
 

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <string_view>
-#include <utility>
 
 #include "batch_links.h"
 #include "item_writer.h"
@@ -26,7 +25,7 @@ struct RecordWants {
   bool subdissect = false;   ///< what other dissectors find in values
   bool schemas = false;      ///< keys and values decoded by their schemas
   bool links = false;        ///< assigned offsets, and links between Produce and Fetch
-  bool list = false;         ///< the list at the top of the message
+  bool list = false;         ///< the fields kparse.list.* and the short names
   bool fate = false;
   int record_fields = 0, header_fields = 0, batch_fields = 0;  ///< how many are asked for
 
@@ -47,6 +46,24 @@ struct RecordPlace {
   [[nodiscard]] ItemWriter writer(proto_tree*, const RecordWants&) const;
 };
 
+/// Adds the items of a whole header that covers `size` bytes, and returns the writer for its parts. See
+/// add_header_row(), which is called if `has_row`.
+[[nodiscard]] ItemWriter open_header(const ItemWriter&, const RecordHeader&, std::string_view label, Bytes readable, int at,
+                                     int size, bool has_row = true);
+
+/// A record's key or value.
+struct RecordContent {
+  RecordPart part;
+  Bytes bytes;
+  int at;
+  int length_size = 0;           ///< The built-in dissector's item also covers so many bytes before it.
+  std::string_view json = {};    ///< Of Kafka's own records.
+  DecodedValue by_schema = {};
+  bool secret = false;
+};
+/// Returns its row, or null. A null key has none.
+proto_item* add_content(const ItemWriter&, const RecordContent&, bool has_row = true);
+
 /// The items that a header's value has in all formats. Returns the item of its bytes, if there is one.
 proto_item* add_header_value(const ItemWriter&, const RecordHeader&, int at);
 /// Call it when that item has all items below it.
@@ -60,16 +77,15 @@ struct RecordItems {
   const RecordPlace& place;
   Decoded decoded;
   ItemWriter out;
+  proto_tree* batch_tree;
   bool is_masked;                    ///< `record` is a copy.
   tvbuff_t* masked_value = nullptr;  ///< If that has another value, which is in no tab of the byte view.
 
   RecordItems(const RecordWants&, const Batch&, const Record&, const RecordPlace&, proto_tree*);
-  /// Adds a row for the record, with its links and its JSON. Later items go below it.
+  /// Adds a row for the record, with its place, fate, links and JSON. Later items go below it.
   void open_row(const RecordRow&);
   void add_key(int at) const;
   void add_value(int at) const;
-  /// The writer for the items of the value, and where they begin. `at` is its place in the batch.
-  [[nodiscard]] std::pair<ItemWriter, int> value_writer(int at) const;
   void add_conventions() const;
 };
 

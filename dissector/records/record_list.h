@@ -1,30 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The list of records at the top of a message: one row for each record, which opens to its place, fate, links, key,
-// headers and value. Its fields are its own, so that the fields of the body keep their places and their number. It is
-// filled while the body's records are added. A tree that is not displayed gets only the fields that a filter or a
-// column names.
+// The list at the top of a message, which holds its records. A record that the list has no room for stays below its
+// batch, with the same items. A tree that is not displayed has no list.
 #pragma once
 
-#include <cstdint>
-#include <optional>
-#include <string_view>
-
-#include "record_items.h"
+#include "item_writer.h"
+#include "record_set.h"
 
 namespace kparse::dissector {
-
-void register_record_list(int proto);
-
-/// How many of the list's fields are asked for: those that a record has once, and those of each header.
-[[nodiscard]] int list_record_fields_asked_for();
-[[nodiscard]] int list_header_fields_asked_for();
-/// How many of its fields for links are, which a record may have several times.
-[[nodiscard]] int list_link_fields_asked_for();
-/// The place is, which needs the offset that the broker assigned.
-[[nodiscard]] bool list_place_asked_for();
-[[nodiscard]] bool list_fate_asked_for();
-/// A key or value is, which needs its schema.
-[[nodiscard]] bool list_content_asked_for();
 
 /// Call these around the body of each message.
 void begin_record_list(proto_tree* message, tvbuff_t* tvb);
@@ -35,17 +17,10 @@ void end_record_list(bool is_whole);
 void list_record_set();
 void list_batch(const OpenedBatch& batch);
 void list_incomplete_batch() noexcept;
+/// For a malformed record, which its batch does not count.
+void list_broken_record() noexcept;
 
-/// For each record, in this order. Positions are in the tvb of the record.
-void list_record(const RecordItems& items, int at, int size, std::optional<std::int64_t> offset,
-                 const RecordFate& fate);
-void list_key(const RecordItems& items, int at);
-/// `header` has its readable_value(), and `label` is its name for people. The row covers `size` bytes from `at`.
-void list_header(const ItemWriter& out, const RecordHeader& header, std::string_view label, int at, int size);
-void list_value(const RecordItems& items, int at);
-
-/// For a malformed record, and then for the parts of it that can be read. Its headers go to list_header().
-void list_broken_record(const RecordPlace& place, int at, int size);
-void list_broken_part(const ItemWriter& out, RecordPart part, int at, Bytes bytes);
+/// Adds the row of a record of `batch`, and returns the tree for its items.
+[[nodiscard]] proto_tree* add_record_row(const ItemWriter& batch, int at, int size, const char* label);
 
 }  // namespace kparse::dissector

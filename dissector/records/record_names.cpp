@@ -11,9 +11,9 @@
 #include "header_fields.h"
 #include "items.h"
 #include "legacy.h"
+#include "listed_header_fields.h"
 #include "preferences.h"
 #include "record_items.h"
-#include "record_list.h"
 #include "record_tree.h"
 #include "subdissectors.h"
 #include "typed_header_items.h"
@@ -114,10 +114,14 @@ RecordWants asked_of_records() {
   const int layout = count_asked({r.timestamp_delta, r.offset_delta, r.key_length, r.value_length, r.header_count, r.magic, r.codec,
                                   r.timestamp_type, r.headers_present, r.no_key, r.headers_length, r.unused_attributes, fields.undecoded});
   const int header_layout = count_asked({r.header_key_length, r.header_value_length});
-  const int list_records = list_record_fields_asked_for(), list_headers = list_header_fields_asked_for();
+  const Fields::List& l = fields.list;
+  const int list_content = count_asked({l.key, l.value, r.short_key, r.short_value});
+  const int list_place = count_asked({l.place, fields.any_offset});
+  const int list_records = list_content + list_place + count_asked({l.root, l.record, l.fate});
+  const int list_headers = count_asked({l.header, r.short_header}) + (listed_header_fields_asked_for() > 0);
   const int content = list_records + count_asked({r.row, r.json, r.key, r.value, r.key_text, r.value_text, r.control,
                                                   fields.payload, fields.payload_value, o.message_key, o.message_value});
-  const int list_links = list_link_fields_asked_for();
+  const int list_links = count_asked({l.produced_in, l.fetched_in, l.delay});
   const int links = list_links + count_asked({r.assigned_offset, r.produced_in, r.fetched_in, r.delay});
   RecordWants w;
   w.subdissect = subdissectors_wanted();
@@ -125,9 +129,9 @@ RecordWants asked_of_records() {
   w.compression = compression_fields_asked_for();
   w.layout = layout + header_layout > 0;
   w.list = list_records + list_links + list_headers > 0;
-  w.schemas = decoded_values_asked_for() || asked_for(r.json) || list_content_asked_for();
-  w.fate = count_asked({r.fate, r.follower, r.json}) > 0 || list_fate_asked_for();
-  w.links = links > 0 || asked_for(r.json) || list_place_asked_for();
+  w.schemas = decoded_values_asked_for() || asked_for(r.json) || list_content > 0;
+  w.fate = count_asked({r.fate, r.follower, r.json, l.fate}) > 0;
+  w.links = links > 0 || asked_for(r.json) || list_place > 0;
   w.header_fields = header_layout + list_headers + header_fields_asked_for() + typed_header_fields_asked_for() +
                     count_asked({r.header_range, r.header_map, r.header, r.header_name, r.header_value, r.header_null,
                                  r.header_value_text, r.header_key, r.header_registered, o.header, o.header_key, o.header_value});

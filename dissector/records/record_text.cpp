@@ -41,7 +41,8 @@ void put_short(TextLine& line, Bytes bytes, std::size_t limit, bool secret = fal
   line.put(bytes.size() == 1 ? " byte" : " bytes");
 }
 
-void put_headers(TextLine& line, const Record& record, const char* separator) {
+void put_headers(TextLine& line, const Record& record) {
+  const char* separator = " · ";
   TypedHeaders typed(record, &header_types());
   HeaderReader headers(record);
   for (RecordHeader header; !line.cut() && headers.next(header); separator = ", ") {
@@ -165,25 +166,6 @@ void put_content(TextLine& line, Bytes bytes, packet_info* pinfo) {
 }
 
 void put_record_summary(TextLine& line, const Batch& batch, const Record& record, const Decoded& d) {
-  if (batch.control) return line.put(control_type_name(record.control_type));
-  // For an internal topic, the kind of message says more than its bytes.
-  const std::string_view key = message_name(d.key), value = message_name(d.value);
-  if (!key.empty() || !value.empty()) {
-    line.put(value.empty() ? key : value);
-    if (!record.value.data()) line.put(" = null");
-  } else {
-    if (record.key.data()) {
-      put_short(line, d.schema_key.decoded() ? d.schema_key.bytes() : record.key, label_part_bytes, d.key_secret);
-      line.put(" = ");
-    }
-    put_short(line, d.schema_value.decoded() ? d.schema_value.bytes() : record.value, label_part_bytes, d.value_secret);
-  }
-  if (record.header_count == 0) return;
-  put_headers(line, record, " [");
-  line.put("]");
-}
-
-void put_listed_summary(TextLine& line, const Batch& batch, const Record& record, const Decoded& d) {
   const auto put_part = [&line](const char* name, Bytes bytes, const DecodedValue& by_schema, std::string_view by_kafka,
                                 bool secret) {
     line.put(name);
@@ -196,7 +178,7 @@ void put_listed_summary(TextLine& line, const Batch& batch, const Record& record
   }
   if (record.key.data()) put_part(" · key ", record.key, d.schema_key, d.key, d.key_secret);
   if (!d.value_secret && d.value.empty()) put_headers_in_value(line, record);
-  put_headers(line, record, " · ");
+  put_headers(line, record);
   put_part(" · value ", record.value, d.schema_value, d.value, d.value_secret);
 }
 

@@ -30,10 +30,8 @@ struct Decoded {
 /// `most_bytes`. The result is in packet scope, or is the bytes themselves.
 [[nodiscard]] std::string_view content_label(Bytes bytes, std::size_t most_bytes, packet_info* pinfo);
 void put_content(TextLine& line, Bytes bytes, packet_info* pinfo);
-/// "key = value [name=value, ...]", with each part shortened.
-void put_record_summary(TextLine& line, const Batch& batch, const Record& record, const Decoded& decoded);
 /// " · key k · name=value, ... · value v", with each part shortened.
-void put_listed_summary(TextLine& line, const Batch& batch, const Record& record, const Decoded& decoded);
+void put_record_summary(TextLine& line, const Batch& batch, const Record& record, const Decoded& decoded);
 
 /// Its members are named as in `kparse records`. Valid until the next call.
 /// Text with line breaks is a JSON string here, whereas `kparse records --format ndjson` writes it in base64.

@@ -156,6 +156,7 @@ void add_batch(const SetItems& s, const BatchPlace& where, unsigned index, bool 
   }
   if (displayed(tree) || asked_for(fields.batch.row)) {
     const char* label = batch_label(b, index, s.pinfo);
+    if (is_aborted(s.set, b, where.at)) label = wmem_strdup_printf(s.pinfo->pool, "%s, aborted", label);
     if (cut) label = wmem_strdup_printf(s.pinfo->pool, "%s, cut, unverified", label);
     tree = add_branch(tree, fields.batch.row, subtrees.batch, s.tvb, at, has_credential ? 0 : static_cast<int>(where.size), label);
   }
@@ -173,6 +174,8 @@ void add_batch(const SetItems& s, const BatchPlace& where, unsigned index, bool 
     else if (wants.compression && !cut)
       add_compression(out, b.codec, b.payload, at + static_cast<int>(entry.size() - b.payload.size()));
   }
+  if (b.inner_crc_bad > 0 && !wants.records)  // Otherwise each of these messages says so.
+    expert_add_info_format(s.pinfo, tree, &experts.bad_crc, "A compressed message's CRC is wrong");
   if ((wants.records || wants.sizes) && !o.error && !cut) add_sizes(out, b, at);
   const BrokenRecord* const broken = o.error && !cut ? find_broken_record(o, entry) : nullptr;
   if (o.error) {

@@ -23,8 +23,8 @@ struct Subdissectors {
   dissector_table_t by_topic = nullptr, by_content_type = nullptr, by_header = nullptr;
   heur_dissector_list_t heuristics = nullptr;
   std::array<dissector_handle_t, 4> by_format{};  ///< By ValueFormat.
-  /// Fields and protocols that Wireshark's own three add.
-  std::array<const header_field_info*, 7> added{};
+  /// Fields and protocols that come with Wireshark's own three.
+  std::array<const header_field_info*, 8> added{};
   bool registered = false;  ///< The tables or the list have an entry, which may add any field.
   bool running = false;
 } subdissectors;
@@ -76,7 +76,7 @@ bool has_room_for_value(const SubdissectorCall& call, const ItemWriter& out, int
   // Only for JSON can the items be counted in advance.
   std::int64_t items = std::min<std::int64_t>(3 * static_cast<std::int64_t>(size), prefs.gui_max_tree_items / 2);
   if (call.handle == subdissectors.by_format[static_cast<std::size_t>(ValueFormat::json)]) {
-    constexpr int items_per_member = 8;
+    constexpr int items_per_member = 9;
     const std::uint8_t* const bytes = tvb_get_ptr(out.tvb, at, static_cast<int>(size));
     items =
         items_per_member * std::count_if(bytes, bytes + size, [](int c) { return c == ',' || c == '{' || c == '['; });
@@ -126,14 +126,19 @@ bool run_subdissector(const SubdissectorCall& call, const ItemWriter& out, proto
   return accepted;
 }
 
-void dissect_format(ValueFormat format, std::string_view message_type, const ItemWriter& out, proto_item* item,
-                    Bytes value, int at) {
+Bytes dissect_format(ValueFormat format, std::string_view message_type, const ItemWriter& out, proto_item* item,
+                     Bytes value, int at) {
   SubdissectorCall call{subdissectors.by_format[static_cast<std::size_t>(format)]};
-  if (!call.handle) return;
+  if (!call.handle) return {};
   if (format == ValueFormat::protobuf && !message_type.empty())
     call.data = wmem_strdup_printf(out.pinfo->pool, "message,%s", text_to_copy(message_type, out.pinfo));
-  const std::size_t size = without_schema_prefix(value, format).size();
-  run_subdissector(call, out, item, at + static_cast<int>(value.size() - size), size);
+  const Bytes content = without_schema_prefix(value, format);
+  const proto_item* const before = item ? item->last_child : nullptr;
+  run_subdissector(call, out, item, at + static_cast<int>(value.size() - content.size()), content.size());
+  if (format != ValueFormat::json || !is_dissectable_json(content)) return {};
+  for (proto_item* added = before ? before->next : item ? item->first_child : nullptr; added; added = added->next)
+    hidden(added);
+  return content;
 }
 
 /// The last one counts, as in Kafka's Headers.lastHeader().
@@ -174,8 +179,8 @@ void find_subdissectors() {
   Subdissectors& s = subdissectors;
   s.by_format = {nullptr, find_dissector("json"), find_dissector("xml"), find_dissector("protobuf")};
   std::size_t i = 0;
-  for (const char* name :
-       {"json", "xml", "protobuf", "data-text-lines", "frame.protocols", "_ws.malformed", "_ws.expert"})
+  for (const char* name : {"json", "xml", "protobuf", "data-text-lines", "frame.protocols", "_ws.malformed",
+                           "_ws.expert", "kparse.record.value.field"})
     s.added[i++] = proto_registrar_get_byname(name);
   s.registered = s.running = false;
   for (const char* table : {"kparse.topic", "kparse.content_type", "kparse.header"})
@@ -200,8 +205,8 @@ bool subdissectors_wanted() {
 
 bool inside_subdissector() noexcept { return subdissectors.running; }
 
-void dissect_value(const ItemWriter& out, proto_item* item, const Record& record, std::string_view topic, int at) {
-  if (record.value.empty()) return;
+Bytes dissect_value(const ItemWriter& out, proto_item* item, const Record& record, std::string_view topic, int at) {
+  if (record.value.empty()) return {};
   const auto run_registered = [&](dissector_table_t table, const char* key) {
     dissector_handle_t handle = subdissectors.registered && *key ? dissector_get_string_handle(table, key) : nullptr;
     if (handle) run_subdissector({handle, wmem_strdup(out.pinfo->pool, key)}, out, item, at, record.value.size());
@@ -211,14 +216,15 @@ void dissect_value(const ItemWriter& out, proto_item* item, const Record& record
   if (const TopicFormat* const row = find_topic_format(topic_name))
     return dissect_format(static_cast<ValueFormat>(row->format), row->message_type ? row->message_type : "", out, item,
                           record.value, at);
-  if (run_registered(subdissectors.by_topic, topic_name)) return;
+  if (run_registered(subdissectors.by_topic, topic_name)) return {};
   const ContentType type = parse_content_type(content_type_of(record));
-  if (run_registered(subdissectors.by_content_type, type.media_type.data())) return;
+  if (run_registered(subdissectors.by_content_type, type.media_type.data())) return {};
   if (type.format != ValueFormat::bytes)
     return dissect_format(type.format, type.message_type, out, item, record.value, at);
-  if (subdissectors.registered && run_subdissector({}, out, item, at, record.value.size())) return;
+  if (subdissectors.registered && run_subdissector({}, out, item, at, record.value.size())) return {};
   if (type.media_type[0] == 0 && is_dissectable_json(without_schema_prefix(record.value, ValueFormat::json)))
-    dissect_format(ValueFormat::json, "", out, item, record.value, at);
+    return dissect_format(ValueFormat::json, "", out, item, record.value, at);
+  return {};
 }
 
 void dissect_header_value(const ItemWriter& out, proto_item* item, const RecordHeader& header, int at) {

@@ -34,7 +34,10 @@ void find_subdissectors();
 /// 6. Wireshark's JSON dissector, if there is no content type and the value is a JSON object or array.
 ///
 /// Steps 1 and 2 need the topic's name. Steps 1, 4 and 6 skip a Confluent or Glue schema prefix.
-void dissect_value(const ItemWriter&, proto_item* item, const Record&, std::string_view topic, int at);
+///
+/// Wireshark takes up to six rows for a member of JSON. If that is well-formed, they are hidden, and the result is the
+/// end of the value that the caller has to show in their place. Otherwise it is empty.
+[[nodiscard]] Bytes dissect_value(const ItemWriter&, proto_item* item, const Record&, std::string_view topic, int at);
 void dissect_header_value(const ItemWriter&, proto_item* item, const RecordHeader&, int at);
 
 }  // namespace kparse::dissector

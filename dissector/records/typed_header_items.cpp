@@ -10,6 +10,7 @@
 
 #include "fields.h"
 #include "header_fields.h"
+#include "listed_header_fields.h"
 #include "preferences.h"
 #include "record_text.h"
 
@@ -69,20 +70,24 @@ TypedHeader type_of_lone_header(const RecordHeader& header) {
   return TypedHeaders(without_headers, &header_types()).read(header);
 }
 
-void label_header(proto_item* item, const char* prefix, std::string_view name, Bytes readable, packet_info* pinfo) {
+proto_item* add_header_row(const ItemWriter& out, const RecordHeader& header, std::string_view label, Bytes readable,
+                           int at, int size) {
+  const ItemWriter content = out.for_content(), filters = out.for_filters();
+  const int own = content.all ? make_listed_header_field(header.name) : find_listed_header_field(header.name);
+  const bool is_pair = own < 0;
+  const auto pair = [&] { return header_pair({label, readable}, out.pinfo); };
+  proto_item* row = nullptr;
+  if (const int field = is_pair ? fields.list.header : own; content.wants(field))
+    row = content.text(field, at, size, is_pair ? pair() : text_or_hex(readable, out.pinfo));
+  for (const int twin : {fields.record.short_header, is_pair ? -1 : fields.list.header})
+    if (asked_for(twin)) filters.twin_text(twin, at, size, pair());
+  if (!content.all) return row;
   TextLine line;
-  line.put(prefix);
-  line.put_escaped(text_to_copy(name, pinfo), ITEM_LABEL_LENGTH);
+  line.put("Header ");
+  line.put_escaped(text_to_copy(label, out.pinfo), ITEM_LABEL_LENGTH);
   line.put(": ");
-  put_content(line, readable, pinfo);
-  proto_item_set_text(item, "%s", line.text());
-}
-
-proto_item* add_header_row(const ItemWriter& out, const RecordHeader& header, Bytes readable, int at, int size) {
-  const ItemWriter content = out.for_content();
-  if (!content.wants(fields.record.header)) return nullptr;
-  proto_item* const row = content.text(fields.record.header, at, size, header_pair(header, out.pinfo));
-  if (content.all) label_header(row, "Header: ", header.name, readable, out.pinfo);
+  put_content(line, readable, out.pinfo);
+  proto_item_set_text(row, "%s", line.text());
   return row;
 }
 
@@ -100,7 +105,7 @@ void add_typed_header_items(const ItemWriter& out, const RecordHeader& header, c
   const Bytes value = typed.value->bytes();
   const bool differs = text(value) != text(header.value);
   const std::string_view shown = text_or_hex(value, out.pinfo);
-  generated(out.text(decoded_header_id, at, size, shown));
+  out.twin_text(decoded_header_id, at, size, shown);
   if (typed.value->has_integer()) out.unseen(header_number_id, at, size, typed.value->integer());
   if (out.wants_twin(decoded_pair_id))
     out.twin_text(decoded_pair_id, at, size, header_pair({header.name, value}, out.pinfo));

@@ -19,10 +19,10 @@ void load_header_types();
   return typed.value ? typed.value->bytes() : header.value;
 }
 
-/// Sets the item's text to "PREFIXname: value". Its field keeps its value for filters.
-void label_header(proto_item* item, const char* prefix, std::string_view name, Bytes readable, packet_info* pinfo);
-/// Adds kparse.record.header if it is wanted, and returns it or null.
-proto_item* add_header_row(const ItemWriter& out, const RecordHeader& header, Bytes readable, int at, int size);
+/// Adds the row "Header NAME: VALUE", and returns it or null. It is the header's own field if there is one. `label` is
+/// the name for people.
+proto_item* add_header_row(const ItemWriter& out, const RecordHeader& header, std::string_view label, Bytes readable,
+                           int at, int size);
 
 [[nodiscard]] int typed_header_fields_asked_for();
 /// The value is at `at`.

@@ -35,7 +35,7 @@ struct HeaderCounter : RecordSink {
     names.erase(std::unique(names.begin(), names.end()), names.end());
     for (const std::string_view name : names) {
       const std::string_view registered = batch.draft ? draft_reader()->key_name(name) : std::string_view{};
-      const char* const shown = name.empty() ? "(empty name)" : text_to_copy(name, pinfo);
+      const char* const shown = name.empty() ? "(empty name)" : one_line(name, pinfo);
       count(registered.empty() ? shown
                                : wmem_strdup_printf(pinfo->pool, "%s (%s)", shown, text_for_item(registered, pinfo)),
             records);
@@ -49,7 +49,7 @@ struct HeaderCounter : RecordSink {
 
 void count_header_names(void* with, const RecordSet& set) {
   auto& counter = *static_cast<HeaderCounter*>(with);
-  counter.topic = topic_label(set, counter.pinfo);
+  counter.topic = one_line(topic_label(set, counter.pinfo), counter.pinfo);
   counter.direction = set.produced() ? "produced" : "fetched";
   read_records(set.bytes, record_options(), listener_scratch(), counter);
 }

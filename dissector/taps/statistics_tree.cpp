@@ -4,6 +4,7 @@
 #include <cstring>
 #include <vector>
 
+#include "items.h"
 #include "listeners.h"
 #include "no_memory.h"
 
@@ -38,7 +39,7 @@ void count_errors(stats_tree* st, const Pdu& p, packet_info* pinfo) {
 }
 
 /// A frame counts once for each topic, however often it names it.
-void count_topics(stats_tree* st, const Pdu& p) {
+void count_topics(stats_tree* st, const Pdu& p, packet_info* pinfo) {
   std::vector<const char*>& topics = found().topics;
   std::sort(topics.begin(), topics.end(), [](const char* a, const char* b) { return std::strcmp(a, b) < 0; });
   const char* last = nullptr;
@@ -46,7 +47,7 @@ void count_topics(stats_tree* st, const Pdu& p) {
     if (last && std::strcmp(last, topic) == 0) continue;
     last = topic;
     const int all = tick(st, "Topics (messages that name them)", 0);
-    const int one = tick(st, topic, all);
+    const int one = tick(st, one_line(topic, pinfo), all);
     tick(st, p.kind == Pdu::Kind::request ? "Requests" : "Responses", one, true);
   }
 }
@@ -57,7 +58,7 @@ void count_client(stats_tree* st, const FrameTap& tap, packet_info* pinfo) {
   if (p.client_id_null || !name) name = "(no client id)";
   if (!*name) name = "(empty client id)";
   const int all = tick(st, "Clients (requests)", 0);
-  const int one = tick(st, name, all);
+  const int one = tick(st, one_line(name, pinfo), all);
   tick(st, api_label(p, pinfo), one, true);
 }
 
@@ -78,7 +79,7 @@ void count_frame(stats_tree* st, const FrameTap& tap, packet_info* pinfo) {
   found().topics.clear();
   visit(body, pinfo, &found(), add_error, add_topic);
   if (!request) count_errors(st, p, pinfo);
-  count_topics(st, p);
+  count_topics(st, p, pinfo);
 }
 
 tap_packet_status packet(stats_tree* st, packet_info* pinfo, epan_dissect_t*, const void* data, tap_flags_t) {

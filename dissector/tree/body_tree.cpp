@@ -83,17 +83,19 @@ void add_below(BodyItems& b, std::uint32_t row, proto_tree* tree, bool sensitive
 void add_array(BodyItems& b, std::uint32_t row, proto_tree* tree, bool sensitive) {
   const TreeNode& t = b.rows[row];
   const Field& f = field(t.node);
+  const char* const unit = t.integer == 1 ? "item" : "items";  // "Replica Nodes: 1" would read as node 1.
   proto_item* item = nullptr;
   proto_tree* inside = tree;
   const int at = b.at + static_cast<int>(t.offset), length = b.length_of(t);
   if (f.type == Type::structure) {
     if (b.wants(t.node, Want::item)) {
       item = proto_tree_add_int(tree, schema_field(t.node), b.tvb, at, length, static_cast<gint32>(t.integer));
+      if (displayed(tree)) proto_item_append_text(item, " %s", unit);
       inside = below(tree, item, subtrees.array);
     }
   } else if (b.all || (b.framing && asked_for(fields.array))) {
     inside = add_branch(tree, fields.array, subtrees.array, b.tvb, at, length,
-                        wmem_strdup_printf(b.pinfo->pool, "%s: %d", schema_label(t.node), static_cast<int>(t.integer)));
+                        wmem_strdup_printf(b.pinfo->pool, "%s: %d %s", schema_label(t.node), static_cast<int>(t.integer), unit));
   }
   add_below(b, row, inside, sensitive);
 }

@@ -121,7 +121,8 @@ void add_links(const Pdu& p, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree
 /// "" when it is null.
 const char* client_id_of(const Pdu& p, tvbuff_t* tvb, packet_info* pinfo) {
   if (p.client_id_null) return "";
-  return reinterpret_cast<const char*>(tvb_get_string_enc(pinfo->pool, tvb, 14, static_cast<int>(p.words->client_id.size()), ENC_UTF_8));
+  const int size = static_cast<int>(p.words->client_id.size());
+  return text_for_item(text({tvb_get_ptr(tvb, 14, size), static_cast<std::size_t>(size)}), pinfo);
 }
 
 void add_header(const Pdu& p, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {
@@ -273,6 +274,7 @@ void add_frame(const Pdu& p, const Message* message, std::uint32_t body_at, cons
   }
   end_mistakes();
   if (all && !preferences.show_lengths) hide_lengths(sub);
+  if (all) keep_labels_on_one_line(sub, pinfo);
   budget.report(pinfo, top);
 }
 

@@ -38,6 +38,8 @@ struct ItemWriter {
   }
   /// A writer for keys, values and headers, which an abridged record keeps.
   [[nodiscard]] ItemWriter for_content() const { return {tree, tvb, pinfo, all || budget.detail == Detail::content, hides}; }
+  /// A writer for fields that only repeat another one. A visible tree does not need them either.
+  [[nodiscard]] ItemWriter for_filters() const { return {tree, tvb, pinfo, false, hides}; }
   void twin(int field, int at, int length, std::int64_t v) const {
     if (wants_twin(field)) hidden(make(field, at, length, v));
   }

@@ -9,6 +9,7 @@
 #include "experts.h"
 #include "fields.h"
 #include "base/wire/text.h"
+#include "base/wire/utf8.h"
 #include "protocol.h"
 #include "subdissectors.h"
 #include "text_line.h"
@@ -105,15 +106,40 @@ const char* label_of(proto_item* item, std::array<char, ITEM_LABEL_LENGTH>& buff
 
 const char* text_for_item(std::string_view text, packet_info* pinfo) {
   if (text.empty()) return "";
-  if (plain_utf8(text)) return wmem_strndup(pinfo->pool, text.data(), text.size());
-  auto* copy = static_cast<char*>(wmem_alloc(pinfo->pool, clean_utf8_size(text.size()) + 1));
-  copy[clean_utf8(text, copy)] = 0;
+  if (printable_lines(text)) return wmem_strndup(pinfo->pool, text.data(), text.size());
+  auto* const copy = static_cast<char*>(wmem_alloc(pinfo->pool, clean_utf8_size(text.size()) + 1));
+  char* end = copy;
+  for (std::size_t at = 0; at < text.size();) {
+    const Utf8Piece piece = utf8_piece(text, at);
+    const std::string_view character = text.substr(at, piece.size);
+    const char picture[] = {'\xe2', '\x90', static_cast<char>(0x80 + (piece.code == 0x7f ? 0x21 : piece.code))};
+    const std::string_view shown = printable_lines(character)          ? character
+                                   : piece.valid && piece.code < 0x80 ? std::string_view(picture, sizeof picture)
+                                                                      : "\ufffd";
+    end = std::ranges::copy(shown, end).out;
+    at += piece.size;
+  }
+  *end = 0;
   return copy;
+}
+
+const char* one_line(std::string_view text, packet_info* pinfo) {
+  const std::string_view safe = text_for_item(text, pinfo);
+  if (safe.find_first_of("\t\n\r") == std::string_view::npos) return safe.data();
+  auto* const line = static_cast<char*>(wmem_alloc(pinfo->pool, 2 * safe.size() + 1));
+  char* end = line;
+  for (const char c : safe) {
+    const char letter = c == '\n' ? 'n' : c == '\r' ? 'r' : c == '\t' ? 't' : c;
+    if (letter != c) *end++ = '\\';
+    *end++ = letter;
+  }
+  *end = 0;
+  return line;
 }
 
 const char* text_to_copy(std::string_view text, packet_info* pinfo) {
   static std::array<char, 4096> copy;
-  if (text.size() >= copy.size() || !plain_utf8(text)) return text_for_item(text, pinfo);
+  if (text.size() >= copy.size() || !printable_utf8(text)) return text_for_item(text, pinfo);
   std::copy(text.begin(), text.end(), copy.begin());
   copy[text.size()] = 0;
   return copy.data();

@@ -61,10 +61,13 @@ inline proto_item* generated(proto_item* item) {
   return item;
 }
 
-/// Ends in NUL, packet scope. Not valid UTF-8, or NUL within: as clean_utf8 has it.
+/// Text from the capture, in packet scope, with nothing that a terminal obeys but tabs and line breaks. Other control
+/// characters of ASCII become their pictures, such as U+241B for ESC. Those of C1 and invalid UTF-8 become U+FFFD.
 [[nodiscard]] const char* text_for_item(std::string_view, packet_info*);
 /// The same, but valid only until the next call: for calls that copy it.
 [[nodiscard]] const char* text_to_copy(std::string_view, packet_info*);
+/// As text_for_item(), with tabs and line breaks as \t, \n and \r.
+[[nodiscard]] const char* one_line(std::string_view, packet_info*);
 
 /// Packet scope.
 [[nodiscard]] const char* uuid_for_item(const std::uint8_t* id, packet_info*);

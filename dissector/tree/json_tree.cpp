@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A reader of JSON that the library wrote: well-formed, no blanks. Bounded in depth and number all the same.
+// A reader of well-formed JSON. Bounded in depth and number all the same.
 #include <algorithm>
 #include <cstring>
 #include <string_view>
@@ -26,10 +26,16 @@ struct JsonItems {
   bool all;
   int field;
   bool paths;  ///< values are filtered by their whole path, and not only by their name
+  const char* origin;  ///< The JSON's start if it is the bytes at `at`. Otherwise all items cover all bytes.
   unsigned items = 0;
   bool stopped = false;
 
-  [[nodiscard]] char peek() const noexcept { return next < end ? *next : '\0'; }
+  [[nodiscard]] char peek() noexcept {
+    while (next < end && g_ascii_isspace(*next)) ++next;
+    return next < end ? *next : '\0';
+  }
+  [[nodiscard]] int start_of(const char* value) const noexcept { return origin ? at + static_cast<int>(value - origin) : at; }
+  [[nodiscard]] int size_from(const char* value) const noexcept { return origin ? static_cast<int>(next - value) : length; }
   bool take(char c) noexcept {
     if (peek() != c) return false;
     ++next;
@@ -37,24 +43,22 @@ struct JsonItems {
   }
 };
 
-/// The string that begins here, in packet scope. NUL, which would end it, becomes its picture.
+/// The string that begins here, in packet scope. See text_for_item().
 const char* unescaped(JsonItems& j) {
+  const bool is_string = j.peek() == '"';
   const auto* const from = reinterpret_cast<const std::uint8_t*>(j.next);
-  const auto* const stop = j.peek() == '"' ? skip_json(from, from + (j.end - j.next)) : nullptr;
+  const auto* const stop = is_string ? skip_json(from, from + (j.end - j.next)) : nullptr;
   if (stop == nullptr) return "";
   j.next += stop - from;
-  auto* const result = static_cast<char*>(wmem_alloc0(j.pinfo->pool, static_cast<std::size_t>(stop - from)));
   Writer plain;
   unescape_json(text({from + 1, stop - 1}), plain);
-  char* out = result;
-  for (const char c : text(plain.view())) out = c != 0 ? std::copy_n(&c, 1, out) : std::copy_n("\u2400", 3, out);
-  return result;
+  return text_for_item(text(plain.view()), j.pinfo);
 }
 
 /// A number, true, false or null.
 const char* read_word(JsonItems& j) {
   const char* const from = j.next;
-  while (j.next < j.end && *j.next != ',' && *j.next != '}' && *j.next != ']') ++j.next;
+  while (j.next < j.end && !g_ascii_isspace(*j.next) && *j.next != ',' && *j.next != '}' && *j.next != ']') ++j.next;
   return wmem_strndup(j.pinfo->pool, from, static_cast<gsize>(j.next - from));
 }
 
@@ -91,24 +95,26 @@ void add_any(JsonItems& j, const char* name, const char* path, proto_tree* tree,
     return;
   }
   const char c = j.peek();
+  const char* const from = j.next;
   if (c == '{' || c == '[') {
     ++j.next;
     proto_tree* const inside =
-        j.all ? proto_tree_add_subtree(tree, j.tvb, j.at, j.length, subtrees.payload, nullptr, name) : tree;
+        j.all ? proto_tree_add_subtree(tree, j.tvb, j.start_of(from), j.size_from(from), subtrees.payload, nullptr, name) : tree;
     if (c == '{')
       add_members(j, path, inside, depth + 1);
     else
       add_elements(j, path, inside, depth + 1);
+    if (j.all) proto_item_set_len(inside, j.size_from(from));
     return;
   }
   const char* const value = c == '"' ? unescaped(j) : read_word(j);
   const char* const filtered = !j.paths ? name : *path == '\0' ? "value" : path;
-  proto_tree_add_string_format(tree, j.field, j.tvb, j.at, j.length,
+  proto_tree_add_string_format(tree, j.field, j.tvb, j.start_of(from), j.size_from(from),
                                wmem_strdup_printf(j.pinfo->pool, "%s: %s", filtered, value), "%s: %s", name, value);
 }
 
 void add_json_as(int field, bool paths, tvbuff_t* tvb, int at, int length, std::string_view json, packet_info* pinfo,
-                 proto_tree* tree) {
+                 proto_tree* tree, bool in_place = false) {
   const bool all = visible(tree);
   if (!all && !asked_for(field)) return;
   JsonItems j{.tvb = tvb,
@@ -119,7 +125,8 @@ void add_json_as(int field, bool paths, tvbuff_t* tvb, int at, int length, std::
               .end = json.data() + json.size(),
               .all = all,
               .field = field,
-              .paths = paths};
+              .paths = paths,
+              .origin = in_place ? json.data() : nullptr};
   if (j.take('{')) {
     add_members(j, "", tree, 0);
   } else if (j.take('[')) {
@@ -138,8 +145,8 @@ void add_json(tvbuff_t* tvb, int at, int length, std::string_view json, packet_i
 }
 
 void add_json_fields(int field, tvbuff_t* tvb, int at, int length, std::string_view json, packet_info* pinfo,
-                     proto_tree* tree) {
-  add_json_as(field, true, tvb, at, length, json, pinfo, tree);
+                     proto_tree* tree, bool in_place) {
+  add_json_as(field, true, tvb, at, length, json, pinfo, tree, in_place);
 }
 
 }  // namespace kparse::dissector

@@ -33,7 +33,9 @@ void add_sasl_token(tvbuff_t*, int at, Bytes token, const char* mechanism, bool 
 /// JSON that the library wrote, as items "name: value" (kparse.payload.value), objects and arrays as subtrees.
 void add_json(tvbuff_t*, int at, int length, std::string_view json, packet_info*, proto_tree*);
 /// The same with items of `field`, whose values are "path.to.member: value". The elements of an array share its path.
-void add_json_fields(int field, tvbuff_t*, int at, int length, std::string_view json, packet_info*, proto_tree*);
+/// With `in_place`, the JSON is the bytes at `at`, and each item covers its own value.
+void add_json_fields(int field, tvbuff_t*, int at, int length, std::string_view json, packet_info*, proto_tree*,
+                     bool in_place = false);
 
 /// The library's writer of payloads, by the preferences. `json` is emptied.
 struct PayloadWriter {

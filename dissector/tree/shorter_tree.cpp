@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstring>
 
 #include "experts.h"
 #include "fields.h"
@@ -49,6 +50,16 @@ bool is_length(proto_item* item) noexcept {
   return std::ranges::count(lengths, field_of(item)) > 0;
 }
 
+/// What the rows of a record say already, or what only its encoder cares about.
+bool is_record_detail(proto_item* item) noexcept {
+  const Fields::Record& r = fields.record;
+  if (field_of(item) == r.header_value) return !has_visible_child(item);
+  const std::array details{
+      r.attributes, r.timestamp_delta, r.offset_delta,      r.offset,     r.assigned_offset, r.sequence,         r.crc,
+      r.magic,      r.header_name,     r.header_value_text, r.header_key, r.header_null,     r.header_registered};
+  return std::ranges::count(details, field_of(item)) > 0;
+}
+
 }  // namespace
 
 bool show_twin_instead(proto_item* item, int field) {
@@ -71,7 +82,16 @@ bool show_twin_instead(proto_item* item, int field) {
 void hide_lengths(proto_tree* message) {
   if (any_item_below(message, shows_wrong_encoding)) return;
   (void)any_item_below(message, [](proto_item* item) {
-    if (is_length(item)) proto_item_set_hidden(item);
+    if (is_length(item) || is_record_detail(item)) proto_item_set_hidden(item);
+    return false;
+  });
+}
+
+void keep_labels_on_one_line(proto_tree* message, packet_info* pinfo) {
+  (void)any_item_below(message, [pinfo](proto_item* item) {
+    const auto* const label = PITEM_FINFO(item)->rep;  // Wireshark escapes the labels that it makes itself.
+    if (label && std::strpbrk(label->representation, "\t\n\r"))
+      proto_item_set_text(item, "%s", one_line(label->representation, pinfo));
     return false;
   });
 }

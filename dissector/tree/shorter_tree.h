@@ -11,7 +11,11 @@ namespace kparse::dissector {
 /// missing.
 bool show_twin_instead(proto_item* item, int field);
 
-/// Hides the counts, lengths and empty tag buffers of a message, unless something in it is malformed or missing.
+/// Hides the counts, lengths and empty tag buffers of a message, and the encoding of its records, unless something in
+/// it is malformed or missing.
 void hide_lengths(proto_tree* message);
+
+/// Escapes the tabs and line breaks that names from the capture have brought into labels.
+void keep_labels_on_one_line(proto_tree* message, packet_info* pinfo);
 
 }  // namespace kparse::dissector

@@ -71,19 +71,13 @@ class TreeBudget {
   /// A broken batch may exceed the records' share.
   [[nodiscard]] bool has_room_for_error(const proto_tree* tree) const noexcept { return used(tree) < limit_; }
 
-  /// The list of records has a share of its own, from the margin, so that it displaces no other item.
-  [[nodiscard]] bool has_room_for_list() const noexcept { return list_items_ < limit_ / 40; }
-  void add_list_item() noexcept { ++list_items_; }
-
   /// Adds an expert item to `message` for each kind of omission, and clears `omitted`.
   void report(packet_info* pinfo, proto_item* message);
 
  private:
-  [[nodiscard]] std::int64_t used(const proto_tree* tree) const noexcept {
-    return tree ? PTREE_DATA(tree)->count - list_items_ : 0;
-  }
+  [[nodiscard]] std::int64_t used(const proto_tree* tree) const noexcept { return tree ? PTREE_DATA(tree)->count : 0; }
 
-  std::int64_t limit_ = 0, ceiling_ = 0, record_share_ = 0, reserved_ = 0, fixed_reserve_ = 0, list_items_ = 0;
+  std::int64_t limit_ = 0, ceiling_ = 0, record_share_ = 0, reserved_ = 0, fixed_reserve_ = 0;
   ItemCost pending_;
   Detail body_detail_ = Detail::full;
   bool outline_ = false;

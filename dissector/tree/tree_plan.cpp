@@ -50,8 +50,8 @@ ItemCost record_cost(const Record& record) {
   // A dissected value seldom has more items than bytes.
   const auto value =
       static_cast<std::int64_t>(asked.subdissect || (asked.schemas && value_decoder()) ? record.value.size() : 0);
-  constexpr int offset_key_value = 3;
-  return {label, label + offset_key_value + record.header_count + value};
+  constexpr int place_key_value = 3;
+  return {label, label + place_key_value + record.header_count + value};
 }
 
 ItemCost batch_cost(bool broken) {

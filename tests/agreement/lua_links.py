@@ -21,14 +21,13 @@ from lua_wireshark import LuaWireshark
 from viewing_tests import packets_matching, sharkd
 
 IN_BODY = tuple("kparse.record." + name for name in ("assignedOffset", "producedIn", "fetchedIn", "delay"))
-# The list is then complete, unless a packet has more items than it may take.
-SETTINGS = {"kparse.max_listed_records": "100000", "kparse.show_secrets": "TRUE"}
+SETTINGS = {"kparse.show_secrets": "TRUE"}
 
 
 def records_of(shark, capture, settings):
     """For each packet with records: the values of each record in the body, then of the list, and their labels."""
     options = [word for name, value in settings.items() for word in ("-o", f"{name}:{value}")]
-    # The plugin fills the hidden items of its list only for a filter.
+    # The plugin adds the fields that repeat another one only for a filter.
     wanted = " || ".join(("kparse.record", *PLACE_AND_LINKS))
     words = ("-n", "-2", "-r", shark.readable(capture), "-T", "pdml", "-J", "kparse", "-Y", wanted, *options)
     found = {}

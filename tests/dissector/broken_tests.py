@@ -176,7 +176,7 @@ def test_whole_records_of_a_cut_batch(c):
     equal(values(c, path, "kparse.record.header", "-2"), [f"id: r-{n}" for n in range(5)])
     equal({'"unverified":true' in line for line in values(c, path, "kparse.record.json", "-2")}, {True})
     tree = run(c, path, "-2", "-V").stdout
-    contains(tree, "20 records, cut, unverified", "[unverified]: ", "no CRC verifies its whole records (5 of 20)")
+    contains(tree, "20 records, cut, unverified", "(unverified) ", "no CRC verifies its whole records (5 of 20)")
     assert "Malformed" not in tree
     c.compare([path], two_pass=True)
 
@@ -201,5 +201,5 @@ def test_draft_produce(c):
             c.fields(path, "kparse.version", "kparse.header.client.id", options=options, filter="kparse"),
             [["3", "cli-7"]] * 3,
         )
-    contains(run(c, path, "-V", *DRAFT).stdout, "key = value [1=cli-7]")
+    contains(run(c, path, "-V", *DRAFT).stdout, "key key · 1=cli-7 · value value")
     equal(c.count(path, "kparse.malformed"), 1)

@@ -23,7 +23,8 @@ from wireshark import Wireshark
 CAPTURE = re.compile(r'\.(pcap|pcapng|cap)(\.gz)?$')
 DISPLACED = ' || '.join('tcp.analysis.' + flag for flag in (
     'out_of_order', 'retransmission', 'fast_retransmission', 'spurious_retransmission', 'lost_segment', 'ack_lost_segment'))
-OPTIONS = ('-n', '-T', 'pdml', '-J', 'kparse _ws.malformed')
+# Without the list, records are below their batches, as in the dump.
+OPTIONS = ('-n', '-T', 'pdml', '-J', 'kparse _ws.malformed', '-o', 'kparse.max_listed_records:0')
 
 
 class Result:

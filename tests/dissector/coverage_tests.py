@@ -86,7 +86,7 @@ def problems(item, seen, varints=False):
 def check(c, path, seen, *options):
     # Redacted items stand on no bytes, because some outputs would print them.
     options = ("-o", "kparse.show_secrets:TRUE", "-o", "kparse.dissect_values:FALSE", *options)
-    options += ("-o", "kparse.show_lengths:TRUE")
+    options += ("-o", "kparse.show_lengths:TRUE", "-o", "kparse.max_listed_records:0")
     done = c.shark.run("-n", "-2", "-r", c.shark.readable(path), "-T", "pdml", "-J", "kparse", *options)
     found = []
     for packet in ElementTree.fromstring(re.sub("[\ufffe\uffff]", "?", done.stdout)):

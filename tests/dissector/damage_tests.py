@@ -14,7 +14,7 @@ import pdml
 TOPIC_OF_ID = re.compile(r'(?<=[\w-]{22}) \(.*\)')  # its name may be learnt later
 LATER = {'kparse.topic', 'kparse.response_in', 'kafka.response_frame', 'kparse.no_response', 'kparse.reassembled_in',
          'kparse.record.assignedOffset', 'kparse.record.fetchedIn', 'kparse.record.producedIn', 'kparse.record.delay', 'kparse.record.json',
-         'kparse.record.fate', 'kparse.list.fate', 'kparse.list.place', 'kparse.list.fetched_in', 'kparse.list.produced_in', 'kparse.list.delay'}
+         'kparse.record.fate', 'kparse.list.place'}
 LATER_EXPERT = re.compile('No response|no response')
 BUGS = re.compile(r'Dissector bug|\[Malformed Packet: [^\]]*afka|Assertion|AddressSanitizer')
 
@@ -98,8 +98,6 @@ def lines(node):
         return
     label = TOPIC_OF_ID.sub('', node.label or '').split(' in packet ')[0].rstrip(']')
     if node.name == 'kparse.record':
-        label = label.partition(': ')[2][:150]  # without the assigned offset
-    if node.name == 'kparse.list.record':
         label = label.partition(' · ')[2][:120]  # without the topic's name and the offset
     yield node.name, label, node.show, node.value
     for child in node.children:

@@ -131,7 +131,7 @@ class Fates(LuaCase):
             self.assertEqual(shark.values(capture, "kparse.record.fate"), ["unknown"] * 6)
             text = shark.read(capture, "-2", "-O", "kparse")
             rows = ["0", "? (refused: MESSAGE_TOO_LARGE)", "? (fate unknown: REQUEST_TIMED_OUT)", "? (fate unknown)"]
-            self.assertEqual(re.findall(r"\[orders-0@(.*) · value", text)[:4], rows)
+            self.assertEqual(re.findall(r"] orders-0@(.*) · value", text)[:4], rows)
             self.assertIn("[Fate: stored]", text)
             self.assertIn("@? [refused: MESSAGE_TOO_LARGE]\n", shark.read(capture, "-2", "-qz", "kparse,transcript"))
 

@@ -32,7 +32,8 @@ def test_header_fields(c):
     contains(run(c, path, *table, "-o", 'gui.column.format:"T","%Cus:kparse.header.tenant"').stdout, "acme,null")
     equal(values(c, path, "kparse.record.header.null"), ["tenant"])
     equal(values(c, path, "kparse.record.value.text"), ['{"id":1}', "two\nlines"])
-    contains(run(c, path, "-V").stdout, r'two\nlines [tenant="null", a b=blank, a_b=line]', "b3 = null [tenant=null, ")
+    tree = run(c, path, "-V").stdout
+    contains(tree, r'tenant="null", a b=blank, a_b=line · value two\nlines', "b3 · tenant=null, ")
 
 
 def test_records_as_json(c):
@@ -45,14 +46,16 @@ def test_records_as_json(c):
     equal([json.loads(text) for text in values(c, path, "kparse.record.json", "-2")], expected)
     equal([json.loads(text)["offset"] for text in values(c, path, "kparse.record.json")], [None] * 3)
 
-    node = json.loads(run(c, path, "-Y", "kparse.request", "-T", "json", "--no-duplicate-keys").stdout)[0]
     topics = "kparse.ProduceRequest.topicData"
-    for member in (
-        f"_source layers kparse kparse.ProduceRequest {topics}_tree kparse.element {topics}.partitionData_tree "
-        f"kparse.element {topics}.partitionData.records_tree kparse.batch kparse.record"
-    ).split():
-        node = node[member]
-    equal([record["kparse.record.offset"] for record in node], ["0", "1", "2"])
+    in_body = (
+        f"kparse.ProduceRequest {topics}_tree kparse.element {topics}.partitionData_tree "
+        f"kparse.element {topics}.partitionData.records_tree kparse.batch"
+    )
+    for parents, options in ("kparse.list", ()), (in_body, ("-o", "kparse.max_listed_records:0")):
+        node = json.loads(run(c, path, "-Y", "kparse.request", "-T", "json", "--no-duplicate-keys", *options).stdout)[0]
+        for member in f"_source layers kparse {parents} kparse.record".split():
+            node = node[member]
+        equal([record["kparse.record.offset"] for record in node], ["0", "1", "2"])
 
 
 def test_record_preferences(c):
@@ -106,7 +109,7 @@ def test_json_without_content_type(c):
 def test_builtin_protocol_name(c):
     path = three_records(c)
     for options in (("-O", "kafka"), ("-lOtcp,kafka", "-Y", "kparse"), ("-O", "kafka,kparse")):
-        equal(run(c, path, *options).stdout.count("Header: tenant: acme"), 1)
+        equal(run(c, path, *options).stdout.count("Header tenant: acme"), 1)
     done = run(c, path, "-T", "json", "-J", "tcp kafka")
     contains(done.stdout, '"kafka.header_key": "tenant"')
     contains(done.stderr, "kparse.give_way")
@@ -154,7 +157,7 @@ def test_typed_headers(c):
     equal(values(c, path, "kparse.record.header.value.number", types), ["404269", "3"])
     equal(values(c, path, "kparse.record.header.value.notOfType", types), ["int32"])
     equal(values(c, path, "kparse.record.value.text", types, "-okparse.only_header:tries: 3"), ["v"])
-    contains(run(c, path, "-V").stdout, "Header: device: pump-17", "[kafka_dlt-original-offset=404269, ")
+    contains(run(c, path, "-V").stdout, "Header device: pump-17", "· kafka_dlt-original-offset=404269, ")
     for test in ('.decoded == "device: pump-17"', ' == "device: a10770756d702d3137"', ".value.number > 400000"):
         equal(c.count(path, f"kparse.record.header{test}"), 1)
 
@@ -181,7 +184,6 @@ def test_headers_read_the_same_in_every_view(c):
     for changes in {}, {"wrong": {"headerCount": len(labels) + 1}}:
         tree = run(c, capture(c, produce([{"records": [{**record, **changes}]}])), *options, "-V").stdout
         shows("Header", tree)
-        shows("Header:", tree)
 
 
 def test_follow_stream(c):

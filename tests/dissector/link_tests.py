@@ -53,9 +53,9 @@ def test_offsets_and_delays(c):
     equal(values(c, path, "kparse.record.assignedOffset", "-2"), ["70", "71", "72", "73"])
     equal([round(float(delay), 3) for delay in values(c, path, "kparse.record.delay", "-2")], [0.25] * 4)
     equal(len(values(c, path, "kparse.record.producedIn")), 2)
-    contains(run(c, path, "-2V").stdout, "Record [1] assigned offset 71: b", "(follower)]")
-    limited = run(c, path, "-2V", "-o", "kparse.max_linked_batches:1")
-    equal(limited.stdout.count("Assigned Offset"), 2)
+    contains(run(c, path, "-2V").stdout, "Record [1] orders-0@71 · value b", "(follower)]")
+    limited = run(c, path, "-2V", "-Y", "kparse.request", "-o", "kparse.max_linked_batches:1")
+    equal(limited.stdout.count("[Place: "), 2)
     contains(limited.stderr, "kparse.max_linked_batches")
 
 

@@ -50,7 +50,7 @@ def shown(node):
 
 def parts(record):
     """The rows of a listed record's key, headers and value."""
-    return [row for row in shown(record) if row.name not in ("kparse.list.place", "kparse.list.fate")]
+    return [row for row in shown(record) if not row.name.startswith(("kparse.list.place", "kparse.record."))]
 
 
 def all_shown(node):
@@ -73,18 +73,20 @@ def test_records_are_listed_first(c):
         equal((root.name, root.label), ("kparse.list", "Records: 2"))
         first, second = shown(root)
         contains(first.label, "orders-3@70 · key a1 · tenant=acme, a b=blank, bin=2 bytes · value " + JSON_VALUE[:30])
-        equal(second.label, "orders-3@71 · tenant=null · value null")
-        rows = [(row.name.removeprefix("kparse.list."), row.show, bytes.fromhex(row.value)) for row in parts(first)]
+        equal(second.label, "Record [1] orders-3@71 · tenant=null · value null")
+        rows = [
+            (re.sub(r"kparse\.(list\.)?", "", row.name), row.show, bytes.fromhex(row.value)) for row in parts(first)
+        ]
         expected = [
             ("key", "a1", b"a1"),
+            ("value", JSON_VALUE, JSON_VALUE.encode()),
             ("header.tenant", "acme", b"\x0ctenant\x08acme"),
             ("header", "a b: blank", b"\x06a b\x0ablank"),
             ("header.bin", "00ff", b"\x06bin\x04\0\xff"),
-            ("value", JSON_VALUE, JSON_VALUE.encode()),
         ]
         equal(rows, expected)
-        equal(first.size, response.find("kparse.record")[0].size)
-        equal([row.label for row in parts(second)], ["Header tenant: null", "Value: null"])
+        equal(response.find("kparse.record"), [first, second])
+        equal([row.label for row in parts(second)], ["Value: null", "Header tenant: null"])
 
 
 @in_both
@@ -111,7 +113,7 @@ def test_list_says_what_it_leaves_out(c):
         for condition in 'header.id == "id-1499"', 'header == "id: id-1499"', 'key == "key-1499"':
             contains(run(c, path, *output, "-Y", f"kparse.list.{condition}").stdout, "Fetch v11 Response")
     equal(values(c, path, "kparse.list.header.id"), [f"id-{n}" for n in range(1500)])
-    equal(run(c, path, "-V", "-o", "kparse.max_listed_records:0").stdout.count("orders-0@"), 0)
+    equal(run(c, path, "-V", "-o", "kparse.max_listed_records:0").stdout.count("] orders-0@"), 1500)
 
     broken = {"records": [{"value": "x", "wrong": {"valueLength": 99}}]}
     root = shown(trees(c, capture(c, fetch([{"records": numbered(2)}, broken])))[-1])[0]
@@ -139,8 +141,8 @@ def test_list_fields_cover_a_large_message(c):
 
 def test_listed_header_needs_no_setting(c):
     path = capture(c, produce([{"records": RECORDS}], offset=70))
-    contains(run(c, path, "-2", "-V").stdout, "[orders-0@70 · key a1")
-    contains(run(c, path, "-V").stdout, "[orders-0@? · key a1")
+    contains(run(c, path, "-2", "-V").stdout, "] orders-0@70 · key a1")
+    contains(run(c, path, "-V").stdout, "] orders-0@? (fate unknown) · key a1")
     equal(
         c.fields(path, "kparse.list.header.tenant", "kparse.list.header.bin", filter="kparse.list"), [["acme,", "00ff"]]
     )
@@ -156,7 +158,7 @@ def test_listed_header_needs_no_setting(c):
 
     names = [f"h{n}" for n in range(1100)] + ["", ".", "-x", "a..b", "größe", "x" * 300, "\0", "%s%n"]
     path = capture(c, produce([{"records": [{"headers": [[name, "v"] for name in names]}]}]))
-    fields = [row.name for row in parts(shown(shown(trees(c, path)[0])[0])[0])][:-1]
+    fields = [row.name for row in parts(shown(shown(trees(c, path)[0])[0])[0])][1:]
     equal(len(fields), len(names))
     equal(set(fields[1000:]), {"kparse.list.header"})
     assert all(field == f"kparse.list.header.{name}" for field, name in zip(fields[:990], names, strict=False))
@@ -173,7 +175,7 @@ def test_visible_rows_serve_every_api(c):
         "kparse.error_code",
         "kafka.error",
     }
-    general |= {"kparse.record.key.text", "kparse.record.value.text", "kparse.record.header.value.text"}
+    general |= {"kparse.key", "kparse.value", "kparse.list.header"}
     own = r"Re(quest|sponse)\.(.*\.)?(topic|topicName|topicId|partition|partitionIndex|groupId|errorCode|topics\.name)$"
     seen = set()
     for path in c.samples():
@@ -181,16 +183,14 @@ def test_visible_rows_serve_every_api(c):
             seen.add(row.name)
             if re.search(own, row.name):
                 assert row.label.endswith((" Details", ": null")), (path, row)
-            if row.name in ("kparse.record.key", "kparse.record.value", "kparse.record.header.value") and row.size:
-                is_text = re.fullmatch(rb"[ -~]*", bytes.fromhex(row.value))
-                assert not is_text or row.label.endswith(" Details"), (path, row)
+    assert not seen & {"kparse.record.key", "kparse.record.value"}
     equal(general - seen, {"kparse.error_code"} if c.is_lua else set())
 
 
 @in_both
 def test_lengths_are_shown_when_wrong_or_wanted(c):
-    lengths = ["Length", "Record Count"]
-    lengths += [] if c.is_lua else ["Count", "Tagged Fields", "Key Length", "Value Length", "Header Count"]
+    lengths = ["Length", "Record Count", "Offset Delta", "Key Length", "Value Length", "Header Count"]
+    lengths += [] if c.is_lua else ["Count", "Tagged Fields"]
 
     def lengths_in(batch, *options):
         step = {**produce([batch]), "version": 9}
@@ -199,7 +199,7 @@ def test_lengths_are_shown_when_wrong_or_wanted(c):
 
     equal(lengths_in({"records": RECORDS}), [])
     equal(lengths_in({"records": RECORDS}, "-o", "kparse.show_lengths:TRUE"), lengths)
-    equal(lengths_in({"records": RECORDS, "wrong": {"count": 3}}), lengths)
+    equal(lengths_in({"records": [{**RECORDS[0], "wrong": {"headerCount": 4}}]}), lengths)
 
 
 @in_both

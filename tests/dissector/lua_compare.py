@@ -12,10 +12,12 @@ from itertools import zip_longest
 import pdml
 from lua_wireshark import field_types
 
-LIST_FIELDS = ("kparse.list.key", "kparse.list.header", "kparse.list.value")
+LIST_FIELDS = ("kparse.list.key", "kparse.list.header", "kparse.list.value", "kparse.list.fate")
+SHORT_NAMES = ("kparse.header", "kparse.offset")
 PLACE_AND_LINKS = ("kparse.list.place", "kparse.list.produced_in", "kparse.list.fetched_in", "kparse.list.delay")
-# The plugin fills the hidden items of its list only for a filter.
-MESSAGES = " || ".join(("kparse.length", "kparse.list.record", *LIST_FIELDS, *PLACE_AND_LINKS))
+# The plugin adds the fields that repeat another one only for a filter.
+MESSAGES = " || ".join(("kparse.length", "kparse.list.record", *LIST_FIELDS, *SHORT_NAMES, *PLACE_AND_LINKS))
+READ_INSIDE = ("json", "kparse.ConsumerProtocol")
 RESPONSE_LINKS = ("kparse.response_in", "kafka.response_frame", "kparse.no_response", "kparse.responseMissing")
 
 
@@ -33,7 +35,7 @@ def statistics(text):
 
 def without_decoded(lua, plugin):
     """Where Lua's list has a key or value in hexadecimal, the plugin's may have a decoded one."""
-    for field in "kparse.list.key", "kparse.list.value":
+    for field in "kparse.key", "kparse.value", "kparse.list.key", "kparse.list.value":
         ours = {key: n for key, n in lua.items() if key[0] == field and re.fullmatch("([0-9a-f]{2})+", key[1])}
         theirs = {key: n for key, n in plugin.items() if key[0] == field}
         if sum(ours.values()) == sum(theirs.values()):
@@ -79,11 +81,12 @@ class Comparison:
             is_far = self.types[node.name] == "FT_ABSOLUTE_TIME" and re.search(r", -?\d{6}", node.show)
             value = without_extras(node.show) if node.name == "kparse.record.json" else node.show
             counts[node.name, value[:16] if is_far else value] += 1
-        if (node.name == "kparse.record.header" or node.name.startswith("kparse.list.header")) and not node.hidden:
+        if node.name.startswith("kparse.list.header") and not node.hidden:
             counts["the label", node.label[:100]] += 1  # They cut long ones in different places.
         for child in node.children:
             # Only the plugin reads inside other bytes, such as Envelopes.
-            if self.types.get(node.name) != "FT_BYTES" or child.name.startswith(("json", "kparse.ConsumerProtocol")):
+            is_bytes = self.types.get(node.name) == "FT_BYTES" or node.name in ("kparse.key", "kparse.value")
+            if not is_bytes or child.name.startswith(READ_INSIDE) or child.find("kparse.record.value.field"):
                 self.count(child, counts)
 
     def messages(self, shark, capture, options):

@@ -46,7 +46,7 @@ class Headers(LuaCase):
     def assert_labels(self, headers, *options):
         capture = self.produced(record(headers))
         text = self.shark.read(capture, "-O", "kparse", *options) + self.transcript(capture, ",0", *options)
-        for prefix in "Header", "Header:", "header":
+        for prefix in "Header", "header":
             found = re.findall(rf"(?m)^ +{prefix} (\S+): (.*)", text)
             self.assertEqual(found, [(name, label) for name, _, label in headers], prefix)
         self.assert_as_plugin(capture, *options)

@@ -51,8 +51,9 @@ class Links(PlacesCase):
         delays = self.shark.values(capture, "kparse.list.delay", "-2")
         self.assertEqual([round(float(delay), 3) for delay in delays], [0.25] * 4)
         text = self.shark.read(capture, "-2", "-O", "kparse")
-        self.assertRegex(text, r"\[orders-0@71 .*\n *\[Place: orders-0@71]\n.*\n *\[Fetched In: \d+ \(follower\)]")
-        self.assertIn("Record [1] assigned offset 71", text)
+        self.assertRegex(
+            text, r"Record \[1] orders-0@71 .*\n *\[Place: orders-0@71]\n.*\n *\[Fetched In: \d+ \(follower\)]"
+        )
         self.assert_as_plugin(capture)
 
     def test_a_stuck_consumer(self):

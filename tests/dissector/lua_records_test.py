@@ -20,8 +20,7 @@ class Records(LuaCase):
     def test_aborted_records_are_marked(self):
         capture = self.crafted(traffic.fetch_with_aborted())
         text = self.shark.read(capture, "-P", "-O", "kparse")
-        for pattern in r"\[aborted\]: (\S+)", r"\(aborted\) · key (\S+)":
-            self.assertEqual(re.findall(pattern, text), ["dropped-1", "dropped-2", "dropped-3"])
+        self.assertEqual(re.findall(r"\(aborted\) · key (\S+)", text), ["dropped-1", "dropped-2", "dropped-3"])
         self.assertIn("7 records (3 aborted)", text)
         self.assert_as_plugin(capture)
 
@@ -36,7 +35,7 @@ class Records(LuaCase):
         for packet in packets:
             self.assertEqual(packet[KEYS], [str(n) for n in range(len(packet[KEYS]))])
         self.assertNotIn("Malformed", self.shark.read(capture))
-        self.assertEqual(self.shark.read(capture, "-O", "kparse").count("Record [0] offset 0 [unverified]"), 5)
+        self.assertEqual(self.shark.read(capture, "-O", "kparse").count("Record [0] orders-0@? (unverified)"), 5)
 
     def test_a_response_time_is_right_or_absent(self):
         steps = [traffic.produce([{"records": [{"value": "x" * size}]}]) for size in (500, 5000)]
@@ -171,7 +170,7 @@ class Records(LuaCase):
         for passes in [], ["-2"]:
             found = statistics(self.shark.read(capture, "-q", "-z", "kparse_headers,tree", "-z", "kparse,srt", *passes))
             self.assertEqual(found["Records",], 6)
-            for name in "a", "(no headers)", r"\x1b[2J\x0a":
+            for name in "a", "(no headers)", r"␛[2J\n":
                 self.assertEqual([found["Records", name, "orders", way] for way in ("produced", "fetched")], [1, 2])
             self.assertEqual(found["0", "Produce"][0], "1")
         self.assertEqual(

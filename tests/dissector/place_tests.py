@@ -30,14 +30,14 @@ def test_record_places(c):
 def test_links_in_the_list(c):
     path = capture(c, produce(batch(2), 70), fetch(batch(2, 70)), fetch(batch(2, 70)))
     rows = [shown(shown(shown(top)[0])[1]) for top in trees(c, path, "-Y", "kparse.list")]
-    names = [[item.name.removeprefix("kparse.list.") for item in row] for row in rows]
-    content = ["key", "header.id", "value"]
-    equal(names[0], ["place", "fate", *["fetched_in", "delay"] * 2, *content])
-    equal(names[1:], [["place", "fate", "produced_in", "delay", *content]] * 2)
+    names = [[item.name.rpartition(".")[2] for item in row] for row in rows]
+    content = ["timestamp", "key", "value", "id"]
+    equal(names[0], ["place", "fate", *["fetchedIn", "delay"] * 2, *content])
+    equal(names[1:], [["place", "fate", "producedIn", "delay", *content]] * 2)
     equal({row[0].show for row in rows}, {"orders-0@71"})
 
     path = capture(c, produce(batch(1), 70), *[fetch(batch(1, 70))] * 33)
-    contains(run(c, path, "-2V", "-Y", "kparse.request").stdout, "Only the first 32 links are listed")
+    contains(run(c, path, "-2V", "-Y", "kparse.request").stdout, "Only the first 32 links of this record")
 
 
 def test_places_and_links_of_unlisted_records(c):
@@ -49,7 +49,7 @@ def test_places_and_links_of_unlisted_records(c):
     for output in (), ("-V",), ("-V", "-o", "kparse.max_listed_records:0"):
         text = run(c, path, "-2", *output, "-Y", 'kparse.list.place == "orders-0@1569"').stdout
         contains(text, "Produce v7 Request", "Fetch v11 Response")
-        assert "Place: orders-0@1569" not in text
+        equal(text.count("Place: orders-0@1569"), 2 if output else 0)
 
 
 def errors(c, request, version, answer, **settings):

@@ -22,9 +22,9 @@ def test_labels(c):
     odd = [label for label in labels.values() if not label[0].isupper() or re.search(r"\bframe\b", label)]
     assert not odd, odd[:10]
     tree = c.shark.run("-r", c.shark.readable(c.sample(JAVA)), "-Y", "frame.number == 23", "-O", "kparse").stdout
-    before_records = tree.split("Record [0]")[0]
+    first_batch = tree[tree.index("API Key") : tree.index("Partition 1")]
     for once in ("Correlation ID", "checkout-lz4", "CRC", "Produce (0)", "03:07:23.879"):
-        assert before_records.count(once) == 1, once
+        assert first_batch.count(once) == 1, once
 
 
 def test_info_column(c):

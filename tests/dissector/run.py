@@ -27,6 +27,7 @@ import list_tests
 import loading_tests
 import place_tests
 import presentation_tests
+import record_row_tests
 import record_tests
 import size_tests
 import takeover_tests
@@ -38,7 +39,7 @@ SKIPPED = 77
 TESTS = {}
 for module in (loading_tests, takeover_tests, damage_tests, record_tests, draft_tests, lint_tests, connection_tests,
                coverage_tests, presentation_tests, value_tests, broken_tests, header_tests, link_tests, size_tests,
-               viewing_tests, list_tests, place_tests):
+               viewing_tests, list_tests, place_tests, record_row_tests):
     TESTS.update({name[5:]: getattr(module, name) for name in dir(module) if name.startswith('test_')})
 
 

@@ -18,7 +18,7 @@ def records(count):
 def test_ordinary_fetch_is_whole(c):
     path = capture(c, fetch([{"records": records(5400)}]))
     done = run(c, path, "-V", "-Y", 'kafka.message_key == "key-5399"')
-    equal(done.stdout.count("Timestamp Delta: "), 5400)
+    equal(done.stdout.count("[Timestamp: "), 5400)
     assert "kparse:" not in done.stderr, done.stderr
     equal(values(c, path, "kparse.record.key.text"), [f"key-{n}" for n in range(5400)])
 
@@ -34,12 +34,12 @@ def test_detail_goes_before_records(c):
             missing = sum(map(int, re.findall(r"\[Records left out: (\d+)", done.stdout)))
             equal(done.stdout.count("Record [") + missing, 1001)
             equal(missing > 0, limit == 1000)
-            equal(done.stdout.count("  Header: ") == 3000, limit == 20000)
+            equal(done.stdout.count("  Header id: ") == 1000, limit == 20000)
         for condition, limit in (('kafka.header_value == "id-999"', 7000), ("json.value.number == 999", 30000)):
             contains(run(c, path, "-V", "-Y", condition, "-o", f"gui.max_tree_items:{limit}").stdout, "key-999")
         equal(c.count(path, 'kafka.message_key == "key-999" && !_ws.malformed', "-o", "gui.max_tree_items:5000"), 1)
         selected = run(c, path, "-V", "-o", "gui.max_tree_items:1000", "-o", "kparse.only_key:key-999")
-        contains(selected.stdout, "Header: id: id-999", "Timestamp Delta: ")
+        contains(selected.stdout, "Header id: id-999", "[Timestamp: ")
 
 
 def test_wide_message_keeps_its_partitions(c):

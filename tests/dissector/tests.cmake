@@ -53,6 +53,8 @@ if(TARGET kparse_plugin AND TARGET kparse_command AND Python3_FOUND AND NOT KPAR
       records_are_listed_first list_agrees_with_the_body list_says_what_it_leaves_out listed_header_needs_no_setting
       visible_rows_serve_every_api lengths_are_shown_when_wrong_or_wanted old_topic_name_for_an_id
       header_statistics_by_direction drafts_in_the_list list_fields_cover_a_large_message
+      each_record_appears_once rows_cover_their_bytes json_members_have_one_row short_names_of_records
+      counts_do_not_look_like_values wrong_crc_is_never_intact text_stays_text
       record_places links_in_the_list places_and_links_of_unlisted_records errors_stay_with_their_partitions
       error_of_a_cut_partition_has_no_place protocol_hierarchy exports_only_its_entry_points)
   foreach(test ${tests})

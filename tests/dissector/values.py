@@ -7,14 +7,14 @@ import time
 from expect import REDACTED
 
 REPLACEMENT = re.compile('\ufffd+')
-CONTROL = re.compile(r'[\x01-\x08\x0b\x0c\x0e-\x1f\x7f]')
+CONTROL = re.compile(r'[\x00-\x08\x0b\x0c\x0e-\x1f\x7f]')
 INTEGERS = {'int8', 'int16', 'int32', 'int64', 'uint16', 'uint32', 'records'}
 
 
 def shown_text(text):
-    """A string as PDML shows it: control characters escaped. Wireshark's strings end at a NUL: a picture of it is shown.
+    """A string as the dissectors show it: with Unicode's pictures of the control characters, and U+FFFD for those of C1.
     How many U+FFFD stand for bad bytes is a matter of taste."""
-    text = CONTROL.sub(lambda m: f'\\x{ord(m[0]):x}', text.replace('\0', '\u2400'))
+    text = re.sub('[\x80-\x9f]', '\ufffd', CONTROL.sub(lambda m: chr(0x2400 + min(ord(m[0]), 0x21)), text))
     return REPLACEMENT.sub('\ufffd', text)
 
 

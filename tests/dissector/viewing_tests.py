@@ -271,4 +271,4 @@ def test_aborted_records(c):
         records = map(json.loads, lines)
         equal([(r["topic"], r["offset"]) for r in records if r["fate"] == "aborted"], [("orders", 2), ("orders", 4)])
     equal(values(c, path, "kparse.record.fate").count("aborted"), 2)
-    contains(run(c, path, "-PV").stdout, "(2 aborted)", "offset 4 [aborted]: v4")
+    contains(run(c, path, "-PV").stdout, "(2 aborted)", "orders-0@4 (aborted) · value v4")

@@ -24,7 +24,7 @@ STAND_INS = {
     "bin/brew": 'if [ "$1" = --prefix ]; then echo "$HOME"; else for name; do mkdir -p "$HOME/opt/$name"; done; fi',
     "bin/cmake": '[ "$1" != -P ] || echo 2',
     "bin/python3": "echo 4 checked, 0 wrong, 1 skipped",
-    "bin/tshark": r"printf '    [Records: 1]\n        [orders-0@7]\n'",
+    "bin/tshark": r"printf '    [Records: 1]\n        Record [0] orders-0@7\n'",
     "build/release/bin/kparse": ": >build/report.txt",
     "tests/project/portability.sh": "case $1 in arm) exit 77 ;; wheel) exit 1 ;; esac",
 }
