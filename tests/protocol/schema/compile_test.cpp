@@ -4,6 +4,7 @@
 
 #include "gen/check.h"
 #include "gen/classes.h"
+#include "gen/info.h"
 #include "gen/parse.h"
 #include "gen/print.h"
 #include "gen/text.h"
@@ -52,6 +53,21 @@ TEST(Compile, Syntax) {
   EXPECT_EQ(complaints("thing D 0\n"), "t.k:1: unknown word 'thing'");
   EXPECT_EQ(complaints("  a  int32\n"), "t.k:1: indented, but nothing is open above");
   EXPECT_EQ(complaints("alternative 0 plain in 1 .. 2\n"), "t.k:1: an alternative needs a message above it");
+}
+
+TEST(Compile, InfoNamesOnlyWhatMayBeShown) {
+  const auto about_info = [](const std::string& info) {
+    Schema schema;
+    Diagnostics d;
+    parse("t.k", "data D  0\n  n  int8\n  s  string  secret\n  v  string  class data\ninfo " + info + "\n", schema, d);
+    info_of(schema.messages.front(), d);
+    return d.ok() ? "" : d.lines.front();
+  };
+  EXPECT_EQ(about_info("number {n} | {n} again"), "");
+  EXPECT_EQ(about_info("{s}"), "t.k:5: 's' cannot be shown");
+  EXPECT_EQ(about_info("{n,v}"), "t.k:5: 'v' cannot be shown");
+  EXPECT_EQ(about_info("{n.x}"), "t.k:5: there is no field 'n.x'");
+  EXPECT_EQ(about_info("{n"), "t.k:5: '{' without '}'");
 }
 
 TEST(Compile, EveryStringAndBytesFieldNeedsAClass) {
