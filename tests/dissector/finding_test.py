@@ -293,7 +293,7 @@ class Finding(lua_case.LuaCase):
         )
         expected = ["null", '"null"', "(empty)", '"(empty)"', "0x00000010 (binary)", "00000010", "0x00000010"]
         for shark in self.sharks:
-            rows = [line.strip() for line in shark.read(self.path, "-O", "kparse").splitlines()]
+            rows = [line.removeprefix(" " * 12) for line in shark.read(self.path, "-O", "kparse").splitlines()]
             self.assertEqual([row[10:] for row in rows if row.startswith("Header h: ")], expected)
             self.assertEqual([row[7:] for row in rows if row.startswith("Value: ")][: len(values)], expected)
 
