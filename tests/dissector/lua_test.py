@@ -192,7 +192,7 @@ class Lua(LuaCase):
     def test_labels_have_headers(self):
         records = [{"value": "v", "headers": [["a", "b"], ["c", None]] * count} for count in (1, 2)]
         tree = self.shark.read(self.crafted(traffic.produce([{"records": records}])), "-O", "kparse")
-        self.assertEqual(re.findall("= v (.*)", tree), ["[a=b, c=null]", "[a=b, c=null, a=b, …]"])
+        self.assertEqual(re.findall("· (a=.*) · value v", tree), ["a=b, c=null", "a=b, c=null, a=b, c=null"])
 
     def test_batches_share_a_byte_tab(self):
         values = [b"v%d" % n for n in range(30)]
