@@ -96,7 +96,7 @@ class HeaderReport(KparseCase):
         text = self.run_kparse("headers", capture)
         self.assertEqual(
             [line for line in text.splitlines() if "twice" in line or "as produced" in line],
-            ["  Consumer twice (10.0.0.2) got 4 records with header names and shares as produced."],
+            ["  Consumer twice (10.0.0.2) fetched 4 records with header names and shares as produced."],
         )
         for name in others:
             self.assertRegex(text, rf"\n  {name} \(10.0.0.\d\) +\d  id ")

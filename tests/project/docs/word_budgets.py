@@ -11,7 +11,7 @@ from kit.tally import conclude_with_problems
 
 MOST_WORDS = 30_000
 BUDGETS = {
-    "CHANGELOG.md": 4450,
+    "CHANGELOG.md": 4200,
     "README.md": 550,
     "docs/README.md": 250,
     "docs/capturing.md": 1150,
