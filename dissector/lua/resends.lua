@@ -1,6 +1,7 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
 -- Of the attempts to send one idempotent batch, chooses the one that counts, as libkparse/src/model/fate/resends.cpp
--- does. A `write` has the key of its `stream`, its `first` and `last` sequence number, `crc`, `connection` and `packet`.
+-- does. A `write` has the key of its `stream`, its `first` and `last` sequence number, its `crc`, and its
+-- `connection` and `packet`.
 local fate = require("fate")
 local resends = {}
 

@@ -95,8 +95,8 @@ class Definitions(unittest.TestCase):
             commit("1s", 100),
             list_end("2s", 500),
             step("TxnOffsetCommit", 3, "3s", {**producer, "groupId": "g", **orders(committedOffset=500)}, orders()),
-            step("InitProducerId", 4, "4s", {"transactionalId": "t"}, {"producerId": 7, "producerEpoch": 1}),
-            step("EndTxn", 3, "5s", {**producer, "producerEpoch": 1, "committed": True}, {}),
+            step("InitProducerId", 4, "4s", {"transactionalId": "t"}, {"producerId": 7, "producerEpoch": 2}),
+            step("EndTxn", 3, "5s", {**producer, "producerEpoch": 2, "committed": True}, {}),
             lag=400,
         )
 

@@ -264,7 +264,7 @@ def check_trace(check, records, doc, both_sides):
               if k[2] is not None and not (ways.get(k) or {}).get("fetched")]
     check.checked["consumed"] += sum(r["dir"] == "consumed" for r in records)
     check.equal("consumed records that nobody fetched", unread[:5], [])
-    without = [(w["topic"], w["partition"], w["offset"]) for w in doc["trace"] for f in w["fetched"] if w["produced"] and f["delayMs"] is None]
+    without = [(w["topic"], w["partition"], w["offset"]) for w in doc["trace"] for f in w["fetched"] if w["produced"] and (f["delayMs"] is None) != (f["fate"] == "aborted")]
     check.equal("fetches of records produced here without a delay", without[:5], [])
 
 

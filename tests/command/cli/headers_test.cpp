@@ -246,7 +246,7 @@ TEST(Recognise, OnlyWhenAsked) {
   EXPECT_GT(traced, 10u);
   EXPECT_LE(traced, all);
   EXPECT_NE(run({"records", "--recognise", file}).out.find("[traceparent traceId="), std::string::npos);
-  EXPECT_NE(run({"records", "--recognise", "--format", "csv", file}).out.find(",carrier,aborted"), std::string::npos);
+  EXPECT_NE(run({"records", "--recognise", "--format", "csv", file}).out.find(",carrier,fate"), std::string::npos);
 }
 
 TEST(Xerial, WorkedBytesBothWays) {

@@ -11,7 +11,7 @@ from kit.tally import conclude_with_problems
 
 MOST_WORDS = 30_000
 BUDGETS = {
-    "CHANGELOG.md": 4200,
+    "CHANGELOG.md": 4300,
     "README.md": 550,
     "docs/README.md": 250,
     "docs/capturing.md": 1150,
@@ -33,7 +33,7 @@ BUDGETS = {
     "docs/library/analysis.md": 550,
     "docs/limits.md": 500,
     "docs/output-formats.md": 1350,
-    "docs/performance.md": 1450,
+    "docs/performance.md": 1350,
     "docs/python.md": 650,
     "docs/record-headers.md": 1650,
     "docs/record-values.md": 850,

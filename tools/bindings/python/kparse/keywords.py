@@ -140,6 +140,8 @@ class DecodeOptions(_ValueOptions, total=False):
     """With --payload coordinator-value: the record type in its key."""
     unknown_tags: bool | None
     """Show tagged fields that the schema lacks as "$tags", which Kafka's own JSON omits (default: on)."""
+    no_unknown_tags: bool | None
+    """The opposite of unknown_tags."""
     raw_records: bool | None
     """Show record batches in base64, as kparse encode needs them."""
     fail_on: str | None
@@ -221,13 +223,16 @@ class RecordsOptions(_CaptureOptions, _ValueOptions, total=False):
     tombstones: bool | None
     """Only records whose value is null."""
     without_aborted: bool | None
-    """Leave out the records of aborted transactions; reads the input twice."""
+    """Leave out the records of aborted transactions, whoever got them."""
     value: _Binary | Iterable[_Binary] | None
     """Only records whose value contains TEXT. Write bytes as 0x and hex digits; null also finds tombstones."""
     header: _Pairs | None
     """Only records with this header; * and ? are wildcards."""
     without_header: _Pairs | None
     """Only records that lack this header (transaction markers are left out)."""
+    fate: str | Iterable[str] | None
+    """Only copies that were stored, delivered, refused, repeated, aborted, skipped or damaged, those whose fate is
+    unknown, or all."""
     unverified: bool | None
     """Also list the complete records of batches that were only partly captured. They are marked, because their CRC
     cannot be checked."""
