@@ -2518,7 +2518,7 @@ function fetch_offsets.note_epoch(message, at)
   local epoch, earlier = bytes.int32(message.data, at), message.connection.session
   local is_incremental = epoch ~= FIRST_EPOCH and epoch ~= LAST_EPOCH and bytes.int32(message.data, at - 4) ~= 0
   local continues = is_incremental and earlier and earlier.next_epoch == epoch
-  message.session = continues and earlier or { offsets = {} }
+  message.session = continues and earlier or { offsets = {}, has_loss = is_incremental and earlier ~= nil }
   message.session.next_epoch = epoch + 1
 end
 
@@ -2542,7 +2542,7 @@ function fetch_offsets.note_set(message, set)
   local exchange = message.exchange
   local session = exchange.session
   local of_topic = session and session.offsets[topics.key(message)]
-  local offset = of_topic and of_topic[message.partition] or session and ZERO or false
+  local offset = of_topic and of_topic[message.partition] or session and not session.has_loss and ZERO or false
   if offset == message.data:sub(set.at + 1, set.at + 8) then return end
   exchange.fetch_offsets = exchange.fetch_offsets or {}
   exchange.fetch_offsets[set.at - message.start] = offset
@@ -6149,7 +6149,9 @@ local function read_body(message, tree, exchange)
   if message.list then record_list.finish(message, not failure) end
   if message.hidden > 0 then selection.report(message, tree) end
   message.is_sound = not (failure or message.malformed or message.has_surplus or message.cut)
-  if message.learns and message.api then fate_evidence.finish(message, not failure) end
+  if message.learns and message.api then
+    fate_evidence.finish(message, not failure and (message.is_sound or message.session ~= nil))
+  end
   if message.is_sound then items.hide_length(message.length_item) end
   if message.is_request then
     exchange.group = not message.has_several_groups and message.group or nil
@@ -6343,7 +6345,7 @@ end
 
 -- Adds the password of a PLAIN token, or the long values of another SASL token.
 function message_secrets.add_token(words, token)
-  local password = match(token, "^.*\0(.*)")
+  local password = match(token, "^[^\0].*\0([^\0]+)\0+$") or match(token, "^.*\0(.*)")
   words[#words + 1] = password or match(token, "auth=Bearer ([^\1]*)")
   if not password then add_parts(words, token, SHORTEST_TOKEN_VALUE) end
 end

@@ -15,7 +15,7 @@ function fetch_offsets.note_epoch(message, at)
   local epoch, earlier = bytes.int32(message.data, at), message.connection.session
   local is_incremental = epoch ~= FIRST_EPOCH and epoch ~= LAST_EPOCH and bytes.int32(message.data, at - 4) ~= 0
   local continues = is_incremental and earlier and earlier.next_epoch == epoch
-  message.session = continues and earlier or { offsets = {} }
+  message.session = continues and earlier or { offsets = {}, has_loss = is_incremental and earlier ~= nil }
   message.session.next_epoch = epoch + 1
 end
 
@@ -39,7 +39,7 @@ function fetch_offsets.note_set(message, set)
   local exchange = message.exchange
   local session = exchange.session
   local of_topic = session and session.offsets[topics.key(message)]
-  local offset = of_topic and of_topic[message.partition] or session and ZERO or false
+  local offset = of_topic and of_topic[message.partition] or session and not session.has_loss and ZERO or false
   if offset == message.data:sub(set.at + 1, set.at + 8) then return end
   exchange.fetch_offsets = exchange.fetch_offsets or {}
   exchange.fetch_offsets[set.at - message.start] = offset

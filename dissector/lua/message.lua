@@ -91,7 +91,9 @@ local function read_body(message, tree, exchange)
   if message.list then record_list.finish(message, not failure) end
   if message.hidden > 0 then selection.report(message, tree) end
   message.is_sound = not (failure or message.malformed or message.has_surplus or message.cut)
-  if message.learns and message.api then fate_evidence.finish(message, not failure) end
+  if message.learns and message.api then
+    fate_evidence.finish(message, not failure and (message.is_sound or message.session ~= nil))
+  end
   if message.is_sound then items.hide_length(message.length_item) end
   if message.is_request then
     exchange.group = not message.has_several_groups and message.group or nil

@@ -28,7 +28,7 @@ end
 
 -- Adds the password of a PLAIN token, or the long values of another SASL token.
 function message_secrets.add_token(words, token)
-  local password = match(token, "^.*\0(.*)")
+  local password = match(token, "^[^\0].*\0([^\0]+)\0+$") or match(token, "^.*\0(.*)")
   words[#words + 1] = password or match(token, "auth=Bearer ([^\1]*)")
   if not password then add_parts(words, token, SHORTEST_TOKEN_VALUE) end
 end

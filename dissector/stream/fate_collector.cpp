@@ -40,7 +40,7 @@ void FateCollector::on_partition_fetched(const PartitionFetched& fetched) {
 
 void FateCollector::on_gap(const ConversationInfo& /*connection*/, const Gap& gap) {
   if (!gap.cut) ++losses_;
-  fetches_.on_loss();
+  fetches_.on_loss(gap.from);
 }
 
 void FateCollector::on_resync(const ConversationInfo& /*connection*/, Side /*from*/, std::uint64_t skipped) {

@@ -28,8 +28,8 @@ void print(const RecordView& record) {
 int print_captures(const std::string& path) {
   const auto result = analysis::for_each_record_in_captures({path}, [](const analysis::CapturedRecord& record) {
     std::cout << word(record.capture) << ' ' << record.packet << ' ' << record.time_ns << ' ' << record.client << ' '
-              << record.server << ' ' << word(record.client_id) << ' ' << name_of(record.via) << ' ' << name_of(record.fate) << ' ' << record.follower
-              << ' ';
+              << record.server << ' ' << word(record.client_id) << ' ' << name_of(record.via) << ' '
+              << name_of(record.fate) << ' ' << record.follower << ' ';
     print(record);
   });
   for (const std::string& warning : result.warnings) std::cout << "! " << warning << '\n';

@@ -115,7 +115,9 @@ class Fuzz(LuaCase):
         capture = self.send_batches(one for one, _ in cases)
         for form in [], ["-P", "-O", "kparse"]:
             text = self.shark.read(capture, "-o", "kparse.max_uncompressed:1", *form)
-            found = [(mark + rest).strip(" ·") for mark, rest in re.findall(r"Request \(id \d+\)(.*) · t \[0\](.*)", text)]
+            found = [
+                (mark + rest).strip(" ·") for mark, rest in re.findall(r"Request \(id \d+\)(.*) · t \[0\](.*)", text)
+            ]
             self.assertEqual(found, [verdict for _, verdict in cases])
 
     def test_json_is_what_python_calls_so(self):

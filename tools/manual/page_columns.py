@@ -101,7 +101,14 @@ def listings(product: Product) -> Iterator[str]:
     choices = re.search(r"^  --by (\S+)", product.output_of("top", "--help"), re.MULTILINE)
     if not choices:
         raise ValueError("the help of top does not list the values of --by")
-    for line in ("frames", "records", "records --batches", "headers", "audit", *(f"top --by {by}" for by in choices[1].split("|"))):
+    for line in (
+        "frames",
+        "records",
+        "records --batches",
+        "headers",
+        "audit",
+        *(f"top --by {by}" for by in choices[1].split("|")),
+    ):
         columns = csv_columns(product, *line.split())
         yield f"### {line}\n"
         yield ", ".join(map(code, columns)) + "\n"

@@ -215,7 +215,9 @@ class Acquired(Case):
         log = map(json.loads, gzip.decompress(capture.with_suffix(".records.jsonl.gz").read_bytes()).splitlines())
         rows = self.lines("records", "--format", "ndjson", "--api", "ShareFetch", capture)
         received = [(row["partition"], row["offset"]) for row in log if row["dir"] == "consumed"]
-        self.assertCountEqual([(row["partition"], row["offset"]) for row in rows if row["fate"] == "delivered"], received)
+        self.assertCountEqual(
+            [(row["partition"], row["offset"]) for row in rows if row["fate"] == "delivered"], received
+        )
         self.assertGreater(len(rows), len(received))
 
     def test_a_later_fetch_delivers_the_rest(self):

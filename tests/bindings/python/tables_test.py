@@ -35,6 +35,8 @@ def as_bytes(value):
 def expected_row(line, columns):
     row = {name: DEFAULTS.get(name) for name in columns} | {snake_case(name): value for name, value in line.items()}
     row.pop("mistakes", None)
+    if "rule" in row:
+        row["name_inferred"] = bool(row["name_inferred"])
     seconds, fraction = row["time"].rstrip("Z").split(".")
     row["time_ns"] = int(datetime.fromisoformat(seconds + "Z").timestamp()) * 10**9 + int(fraction)
     row["time"] = EPOCH + timedelta(microseconds=row["time_ns"] // 1000)

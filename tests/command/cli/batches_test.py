@@ -39,7 +39,9 @@ class Batches(KparseCase):
         for row in self.batches(capture):
             self.assertEqual((row["uncompressedSize"], row["size"]), (LARGE_SIZE, HEADER_SIZE + row["compressedSize"]))
             self.assertEqual(row["compressedSize"] < 200, row["codec"] != "none")
-        self.assertRegex(self.run_kparse("records", "--batches", capture), r"snappy \(xerial\) 1009 → \d+ B in 4 blocks")
+        self.assertRegex(
+            self.run_kparse("records", "--batches", capture), r"snappy \(xerial\) 1009 → \d+ B in 4 blocks"
+        )
 
     def test_a_produced_batch_has_its_assigned_offsets(self):
         three = records(*"abc")
@@ -61,7 +63,9 @@ class Batches(KparseCase):
 
     def test_an_old_wrapper_is_one_batch(self):
         capture = self.capture(read(5, {"baseOffset": 4, "records": records(*"abc"), "magic": 1, "codec": "gzip"}))
-        self.assertEqual(self.columns("offset nextOffset count producerId fate", capture), [(4, 7, 3, None, "delivered")])
+        self.assertEqual(
+            self.columns("offset nextOffset count producerId fate", capture), [(4, 7, 3, None, "delivered")]
+        )
 
     def test_filters_choose_the_batches_of_matching_records(self):
         capture = self.capture(send("", 0, records=records(*"abc")), send("", 3, records=records(*"def")))
@@ -73,7 +77,9 @@ class Batches(KparseCase):
     def test_csv_and_text_have_the_same_rows(self):
         for source in (SAMPLES / "java-4.3-headers-lz4.pcap", SEGMENTS / "pay-ments-0"):
             rows = self.batches(source)
-            table = list(csv.DictReader(self.run_kparse("records", "--batches", "--format", "csv", source).splitlines()))
+            table = list(
+                csv.DictReader(self.run_kparse("records", "--batches", "--format", "csv", source).splitlines())
+            )
             cell = {None: "", True: "true", False: "false"}
             as_cells = [{k: str(v) if type(v) in (int, str) else cell[v] for k, v in row.items()} for row in rows]
             self.assertEqual(table, as_cells)

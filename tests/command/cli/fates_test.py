@@ -184,6 +184,14 @@ class Fates(KparseCase):
             later = read(None, three, body={"sessionId": 9, "sessionEpoch": epoch + 1}, session=9)
             self.assertEqual(self.of(named, later), expected)
 
+    def test_a_lost_request_may_have_moved_the_fetch_offset(self):
+        first = read(0, body={"sessionEpoch": 0}, session=9)
+        three = {"baseOffset": 4, "records": records(*"abc")}
+        later = read(None, three, body={"sessionId": 9, "sessionEpoch": 2}, session=9)
+        steps = [first, {"gap": 80}, read(None, body={"sessionId": 9, "sessionEpoch": 2}, session=9), later]
+        later["body"]["sessionEpoch"] = 3
+        self.assertEqual(self.of(*steps), ["a unknown", "b unknown", "c delivered"])
+
     def test_a_wrong_crc(self):
         good, bad = {"records": records("a")}, {"baseOffset": 1, "records": records("b"), "crcValid": False}
         self.assertEqual(self.of(read(0, good, bad)), ["a delivered", "b damaged"])

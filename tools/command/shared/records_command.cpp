@@ -60,8 +60,7 @@ class RecordsCommand final : public Command {
                        if (word == "all" || word == name_of(fate)) filter.fates.push_back(fate);
                      return filter.fates.size() > before;
                    });
-    add_flag(table, "--batches", listing_.batches, "List each batch in place of its records, with its compression, sizes, producer and CRC")
-        .command_line_only();
+    add_flag(table, "--batches", listing_.batches, "List each batch in place of its records, with its compression, sizes, producer and CRC");
     add_flag(table, "--unverified", listing_.unverified, "Also list the complete records of batches that were only partly captured. They are marked, because their CRC cannot be checked");
     add_flag(table, "--unmatched", listing_.unmatched, "Also list the batches of responses without a request. Their topic and partition are unknown");
     add_count_option(table, "records", listing_.count);

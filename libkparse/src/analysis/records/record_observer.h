@@ -68,7 +68,7 @@ class RecordObserver final : public Observer, RoutineObserver {
   void on_fetch_asked(const FetchAsked& asked) override { conversation_->fetches.on_request(asked); }
   void on_fetch_answered(const FetchAnswered& answered) override { conversation_->fetches.on_response(answered); }
   void on_partition_fetched(const PartitionFetched&) override;
-  void on_gap(const ConversationInfo& c, const Gap&) override { state_of(c).fetches.on_loss(); }
+  void on_gap(const ConversationInfo& c, const Gap& gap) override { state_of(c).fetches.on_loss(gap.from); }
   void on_unanswered(const ConversationInfo&, std::uint64_t serial) override;
   void on_close(const ConversationInfo&, Stamp) override;
   RoutineObserver* routine_observer() noexcept override { return this; }

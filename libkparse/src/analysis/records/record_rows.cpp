@@ -135,7 +135,8 @@ void RecordRows::record(const Batch& batch, const Record& record, const RecordCo
     // Last, so that the released columns keep their positions.
     place_.describe_fate(f_, copy.fate);
     if (extras_.unverified || form_ == Form::typed) f_.add("unverified", FieldType::boolean, true, copy.unverified);
-    if (extras_.unmatched || form_ == Form::typed) f_.add("unmatched", FieldType::boolean, true, place_.get().unmatched);
+    if (extras_.unmatched || form_ == Form::typed)
+      f_.add("unmatched", FieldType::boolean, true, place_.get().unmatched);
   });
 }
 

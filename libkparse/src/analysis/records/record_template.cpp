@@ -49,8 +49,9 @@ std::string parse_record_template(std::string_view text, std::vector<TemplatePar
       continue;
     } else if (literal == '%') {
       if (text.empty() || std::string_view("%tpokKsSRhTcvnCF").find(text[0]) == std::string_view::npos)
-        return fmt::format("unknown token '%{}' (expected %t %p %o %k %K %s %S %R %h %H{{NAME}} %T %c %v %n %C %F or %%)",
-                           text.substr(0, 1));
+        return fmt::format(
+            "unknown token '%{}' (expected %t %p %o %k %K %s %S %R %h %H{{NAME}} %T %c %v %n %C %F or %%)",
+            text.substr(0, 1));
       const char token = text[0];
       text.remove_prefix(1);
       if (token != '%') {

@@ -192,9 +192,8 @@ std::unique_ptr<RecordOut> make_record_out(const ListingSetup& o, const RecordEx
 }
 
 std::string cut_batches_text(const UnreadBatches& unread, bool listed) {
-  std::string text =
-      fmt::format("the capture has cut {} batch{}, the first in the message at packet {}",
-                  human_count(unread.cut), unread.cut == 1 ? "" : "es", unread.cut_at.packet);
+  std::string text = fmt::format("the capture has cut {} batch{}, the first in the message at packet {}",
+                                 human_count(unread.cut), unread.cut == 1 ? "" : "es", unread.cut_at.packet);
   if (unread.cut_records > 0)
     text += fmt::format(": no CRC verifies the {} before the cut{}", plural(unread.cut_records, "whole record"),
                         listed ? "" : " (left out; --unverified lists such records)");

@@ -242,7 +242,8 @@ bool has_internal_segment(const std::vector<std::string>& files) {
 Status read_segment_records(const std::vector<std::string>& files, const PipelineOptions& pipeline,
                             const ListingOptions& listing, RecordOut& out, const OutcomeLookup& outcomes,
                             const std::function<void()>& flush) {
-  return SegmentRecords(pipeline, listing, out, outcomes, [&flush](std::int64_t /*waited_ns*/) { flush(); }).read(files);
+  return SegmentRecords(pipeline, listing, out, outcomes, [&flush](std::int64_t /*waited_ns*/) { flush(); })
+      .read(files);
 }
 
 }  // namespace kparse::analysis

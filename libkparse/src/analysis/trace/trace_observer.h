@@ -55,7 +55,7 @@ class TraceObserver final : public Analyzer {
   void on_group_call(const GroupCall&) override;
   void on_fetch_asked(const FetchAsked& asked) override { connection_->fetches.on_request(asked); }
   void on_fetch_answered(const FetchAnswered& answered) override { connection_->fetches.on_response(answered); }
-  void on_gap(const ConversationInfo&, const Gap&) override { connections_[*context_.connection].fetches.on_loss(); }
+  void on_gap(const ConversationInfo&, const Gap& gap) override { connections_[*context_.connection].fetches.on_loss(gap.from); }
   void on_partition_fetched(const PartitionFetched&) override;
   void on_share_acquired(const ShareAcquired&) override;
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "kparse/connection.h"
 #include "kparse/fetch_events.h"
 #include "model/fate/fate_evidence.h"
 
@@ -17,11 +18,16 @@ class FetchEvidence {
     constexpr std::size_t most_partitions = 1'024;
     const bool joined_late = asked.kind == FetchAsked::Kind::incremental && asked.session == nullptr;
     if (named_.size() > 0 && (!joined_late || !asked.whole || named_.size() > most_partitions)) named_ = {};
+    has_loss_ = !asked.whole || (joined_late && has_loss_);
     if (!joined_late || !asked.whole || asked.replica_id >= 0) return;
     for (const FetchTarget& target : asked.named) named_.put(target);
   }
   /// A request that the capture lacks may have moved any partition.
-  void on_loss() noexcept { named_ = {}; }
+  void on_loss(Side from) noexcept {
+    if (from == Side::server) return;
+    named_ = {};
+    has_loss_ = true;
+  }
   void on_response(const FetchAnswered& answered) noexcept {
     request_read_ = answered.asked_known;
     follower_ = answered.replica_id >= 0;
@@ -34,12 +40,12 @@ class FetchEvidence {
   /// For a partition of the current response. See FateEvidence::fetch_offset.
   [[nodiscard]] std::int64_t fetch_offset(const PartitionFetched& fetched) const {
     if (fetched.asked_offset >= 0 || !request_read_) return fetched.asked_offset;
-    return std::max<std::int64_t>(named_.offset(fetched.topic, fetched.partition), 0);
+    return std::max<std::int64_t>(named_.offset(fetched.topic, fetched.partition), has_loss_ ? -1 : 0);
   }
 
  private:
   FetchSession named_;  ///< The known part of a session that began before the capture.
-  bool request_read_ = false, follower_ = false;
+  bool request_read_ = false, follower_ = false, has_loss_ = false;
 };
 
 }  // namespace kparse::model

@@ -135,6 +135,9 @@ void add_secret_words(std::string_view value, std::vector<std::string>& words) {
 void add_token_words(std::string_view token, std::vector<std::string>& words) {
   // Shorter values are attribute names and user names.
   constexpr std::size_t min_value = 12;
+  // Some clients end each part with a zero, instead of beginning it with one.
+  if (!token.starts_with('\0') && token.find('\0') < token.find_last_not_of('\0'))
+    token = token.substr(0, token.find_last_not_of('\0') + 1);
   const std::size_t last_zero = token.rfind('\0');
   if (last_zero != not_in_message) return void(words.emplace_back(token.substr(last_zero + 1)));
   constexpr std::string_view bearer = "auth=Bearer ";

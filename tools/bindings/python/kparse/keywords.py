@@ -233,6 +233,8 @@ class RecordsOptions(_CaptureOptions, _ValueOptions, total=False):
     fate: str | Iterable[str] | None
     """Only copies that were stored, delivered, refused, repeated, aborted, skipped or damaged, those whose fate is
     unknown, or all."""
+    batches: bool | None
+    """List each batch in place of its records, with its compression, sizes, producer and CRC."""
     unverified: bool | None
     """Also list the complete records of batches that were only partly captured. They are marked, because their CRC
     cannot be checked."""
