@@ -66,8 +66,12 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
   void set_inside_tls();
 
   /// Who sent the SYN, and the direction that comes from the higher port: before the first bytes.
-  void syn_from(int direction) noexcept { connection_->syn_from(direction); }
-  void set_higher_port(int direction) noexcept { connection_->set_higher_port(direction); }
+  void syn_from(int direction) noexcept {
+    if (connection_) connection_->syn_from(direction);
+  }
+  void set_higher_port(int direction) noexcept {
+    if (connection_) connection_->set_higher_port(direction);
+  }
   /// This direction goes to the port of a known broker. Call it before the first bytes.
   void set_to_broker(int direction) noexcept;
   [[nodiscard]] SegmentOrder& order() noexcept { return order_; }

@@ -96,7 +96,7 @@ struct TranscriptRecords : RecordSink {
     const auto offset = log_offset(*set, linked_batch(*set, set->bytes.data() + batch.position), record);
     const std::string title = place() + "@" + (offset ? std::to_string(*offset) : "?");
     if (batch.control) return out.line(title + " ", control_type_name(record.control_type));
-    const char* const remark = fate->of(record).remark(pinfo);
+    const char* const remark = fate ? fate->of(record).remark(pinfo) : nullptr;
     out.line(remark ? title + " [" + remark + "]" : title);
     const Decoded d = decode_record(batch, record, set->name, true);
     part("key", record.key, d.key.empty() ? d.schema_key.json : d.key, d.key_secret);

@@ -196,6 +196,7 @@ class InfoReader {
     InfoTerm& partitions = term.parts.back();
     partitions.argument = take_until("}");
     std::vector<std::string> paths;
+    paths.reserve(partitions.paths.size());
     for (const std::string& path : partitions.paths)
       paths.push_back(path.substr(0, path.rfind('.') + 1) + partitions.argument);
     const FieldList beside = find(structs, paths);

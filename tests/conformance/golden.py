@@ -57,7 +57,7 @@ def check_messages(args, tally, path, encode):
     out = batch(
         args,
         [{"message": r["message"], "version": r["version"], given: r[given]} for r in rows],
-        *(["encode", "--batch"] if encode else ["decode", "--batch", *SHOW]),
+        *(["encode", "--batch"] if encode else ["decode", "--batch", "--no-unknown-tags", *SHOW]),
     )
     problems, total = defaultdict(list), Counter()
     for r, o in zip(rows, out, strict=False):

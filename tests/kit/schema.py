@@ -76,7 +76,9 @@ def messages():
         for line in path.read_text().splitlines():
             words = line.partition("#")[0].split()
             depth = (len(line) - len(line.lstrip())) // 2
-            if not words or path.stem in ("enums", "errors", "releases") or (depth == 0 and words[0] == "area"):
+            if not words or path.stem in ("enums", "errors", "releases"):
+                continue
+            if depth == 0 and words[0] in ("area", "info", "rows"):
                 continue
             if depth > 0:
                 levels[depth - 1].append(Field(words[0], words[1], words[2:], []))

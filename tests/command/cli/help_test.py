@@ -19,6 +19,7 @@ VALUES = {
     "BPF": "tcp",
     "DIR": "folder",
     "DURATION": "1s",
+    "FATE": "stored",
     "FILE": "empty",
     "HOST": "10.0.0.1",
     "ID=NAME": "AAAAAAAAAAAAAAAAAAAAAg=orders",

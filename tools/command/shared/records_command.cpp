@@ -52,7 +52,7 @@ class RecordsCommand final : public Command {
     add_repeated(table, {"--without-header", "NAME[=VALUE]", "Only records that lack this header (transaction markers are left out)"}, append_to(filter.without_headers))
         .takes_urls();
     add_comma_list(table,
-                   {"--fate", "FATE", "Only copies that were stored, delivered, refused, repeated, aborted, skipped or damaged, those whose fate is unknown, or all",
+                   {"--fate", "FATE", "Only these copies: stored, delivered, refused, repeated, aborted, skipped, damaged, unknown or all",
                     option_group::own, "stored, delivered, refused, repeated, aborted, skipped, damaged, unknown or all"},
                    [&filter](const std::string& word) {
                      const std::size_t before = filter.fates.size();
@@ -60,7 +60,7 @@ class RecordsCommand final : public Command {
                        if (word == "all" || word == name_of(fate)) filter.fates.push_back(fate);
                      return filter.fates.size() > before;
                    });
-    add_flag(table, "--batches", listing_.batches, "List each batch in place of its records, with its compression, sizes, producer and CRC");
+    add_flag(table, "--batches", listing_.batches, "List batches, with their compression, sizes and CRC");
     add_flag(table, "--unverified", listing_.unverified, "Also list the complete records of batches that were only partly captured. They are marked, because their CRC cannot be checked");
     add_flag(table, "--unmatched", listing_.unmatched, "Also list the batches of responses without a request. Their topic and partition are unknown");
     add_count_option(table, "records", listing_.count);
