@@ -190,7 +190,7 @@ class Dump final : public Observer {
                         f.size + 4ull));
   }
 
-  // JSON (dump): Tagged fields that the schema lacks are in [`$tags`](#decode-and-encode), and those of the header in
+  // JSON (dump): Tagged fields that the schema lacks are in [`.$tags`](#decode-and-encode), and those of the header in
   // `headerTags`.
   void add_header_tags(Bytes tags, const Message* message, int version, Bytes body) {
     if (tags.size() <= 1) return;  // Only their count.

@@ -10,7 +10,7 @@ bool hides_unknown_tags(JsonDump::Impl& shared, const Message& message, int vers
          (may_hold_secrets(message, body) || is_malformed(shared.programs, message, version, body));
 }
 
-// JSON (decode and encode): `$tags` lists unknown tagged fields. Each entry has a `tag` and base64 `data`, which is
+// JSON (decode and encode): `.$tags` lists unknown tagged fields. Each entry has a `tag` and base64 `data`, which is
 // `"(redacted)"` if it [may hold a secret](../security.md#secrets).
 bool write_unknown_tag(const JsonDump::Impl& shared, JsonWriter& out, std::uint32_t tag, Bytes value, bool hidden) {
   const bool redacted = !shared.options.show_secrets && !value.empty() &&

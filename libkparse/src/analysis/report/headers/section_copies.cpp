@@ -45,7 +45,7 @@ std::string route_sentence(const Report& report, const HeaderCopies::Route& rout
 // `records`, `oldFormatRecords` and `lost`. Each entry of `lost` has a header's `name`, `renamedTo` (null if it was
 // dropped), `records`, and the first packets in which such a record was fetched (`read`) and produced (`written`).
 
-// JSON (headers, copies.resends): An entry is a producer that sent records to a `topic` again with fewer headers,
+// JSON (headers, copies.resends): An entry is a producer that sent records to a `.topic` again with fewer headers,
 // after the broker had refused them or not confirmed them. It has the members of a route without `from` and `to`.
 // `records` counts those that lost a header, and the packets in `lost` are `sent` and `resent`.
 void describe_copy_route(Fields& f, const HeaderCopies::Route& route, bool resend) {

@@ -71,9 +71,8 @@ void text_fates(Page& page, const Report& report, bool by_client) {
   and_more(page, most, clients.size(), "clients with copies that do not count");
 }
 
-// JSON (headers, fates): An entry has the `topic`, `copy`, `clientId` and `host` of an entry of `topicClients`, and
-// counts its records by fate: `stored`, `delivered`, `refused`, `repeated`, `aborted`, `skipped`, `damaged` and
-// `unknown`.
+// JSON (headers, fates): An entry has the `topic`, `copy`, `clientId` and `host` of an entry of `.topicClients`. It has
+// a count of records for each [fate](../record-headers.md#fates).
 void describe_fates(Fields& f, const Report& report) {
   if (report.copies == nullptr || !report.copies->fates) return;
   f.rows("fates", *report.copies->fates, [&](const ClientFates& client) {
