@@ -119,7 +119,7 @@ class Headers(LuaCase):
         self.assertEqual(self.shark.values(capture, "kparse.topic"), ["stock", *["payments"] * 3])
         self.assertEqual(self.shark.values(capture, "kparse.partition", "-2"), ["3", "5"] * 3)
         self.assertEqual(self.shark.values(capture, "kparse.ConsumerProtocolSubscription.rackId"), ["rack-a"])
-        self.assertNotIn("payments", self.shark.read(capture, "-Y", "kparse.topic"))
+        self.assertIn("assigned payments [3,5]", self.shark.read(capture, "-Y", "kparse.topic"))
         # The plugin remarks on the fields of the later version.
         self.assert_as_plugin(capture, ignore=("kparse.remark", "kafka.pdu_length_mismatch"))
 

@@ -61,7 +61,7 @@ class Links(PlacesCase):
         self.assertEqual(len(self.shark.values(capture, FETCHED_IN, "-2")), 2 * 32)
         self.assertEqual(len(self.shark.values(capture, PRODUCED_IN, "-2")), 2 * 200)
         text = self.shark.read(capture, "-2", "-O", "kparse", "-Y", FETCHED_IN)
-        self.assertEqual(text.count("Only the first 32 links are listed"), 2)
+        self.assertEqual(text.count("[Only the first 32 links of this record are shown]"), 2)
         self.assert_as_plugin(capture)
 
     def test_retries(self):
