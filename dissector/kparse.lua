@@ -8144,15 +8144,26 @@ local function has_acknowledged(stream, write)
   return was_overtaken(stream, write)
 end
 
+-- Returns whether the CRC is among those of the newest attempts in doubt.
+local function add_doubt(crcs, write)
+  for _, crc in ipairs(crcs) do
+    if crc == write.crc then return true end
+  end
+  if #crcs == RECENT then table.remove(crcs, 1) end
+  crcs[#crcs + 1] = write.crc
+  return false
+end
+
 local function begin_stream(write)
-  streams[write.stream] = { acknowledged = {}, next = 0, displaced = 0 }
+  streams[write.stream] = { acknowledged = {}, in_doubt = {}, next = 0, displaced = 0 }
   return streams[write.stream]
 end
 
--- Call this for each attempt that has a response. Returns whether an acknowledged attempt counts in its place.
+-- Call this for each attempt that has a response. Returns whether an earlier attempt counts in its place.
 function resends.add(write, code, base_offset)
-  if code ~= 0 then return fate.is_in_doubt(code, base_offset >= 0) and resends.is_acknowledged(write) or false end
+  if code ~= 0 and not fate.is_in_doubt(code, base_offset >= 0) then return false end
   local stream = streams[write.stream] or begin_stream(write)
+  if code ~= 0 then return has_acknowledged(stream, write) or add_doubt(stream.in_doubt, write) end
   local may_begin, connection = write.first == 0, write.connection
   for _, earlier in ipairs(stream) do
     local has_same_place = earlier.first == write.first and (earlier.offset == base_offset or base_offset < 0)

@@ -139,6 +139,9 @@ def test_fields_however_started(c):
         c.shark.wrap = ['bash', '-c', 'exec -a shark "$0" "$@"']
         untold = c.fields(path, *some, options=options)
         c.shark.wrap = []
+        # These two are in records and in batches, and a whole tree has its records before all batches.
+        told, untold = ([[sorted(cell.split(',')) if cell and name in ('kafka.offset', 'kparse.time') else cell
+                          for name, cell in zip(some, row)] for row in rows] for rows in (told, untold))
         assert told == untold, (some, [(a, b) for a, b in zip(told, untold) if a != b][:3])
         for name, column in zip(some, zip(*told)):
             assert any(column), f'{name} is nowhere'
