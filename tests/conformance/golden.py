@@ -223,6 +223,7 @@ def check_bad(args, tally, path):
         [{"message": r["message"], "version": r["version"], "hex": r["hex"]} for r in rows],
         "decode",
         "--batch",
+        "--no-unknown-tags",
         *SHOW,
     )
     good = Counter()
