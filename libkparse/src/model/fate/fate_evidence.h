@@ -31,8 +31,8 @@ struct FateEvidence {
 
   bool follower = false;           ///< The Fetch request has a replica id.
   bool listed_as_aborted = false;  ///< By the Fetch response itself. See AbortedTransactions.
-  /// -1 if the request could not be read. It is 0 if a session that began before the capture never names the
-  /// partition: the consumer then waits at the end of the log, and gets only new batches.
+  /// -1 if the request could not be read, or a lost one may have moved it. It is 0 if a session that began before the
+  /// capture never names the partition: the consumer is then taken to wait at the end of the log.
   std::int64_t fetch_offset = -1;
   std::optional<bool> acquired = {};  ///< Of the record, if the ShareFetch response's list was captured.
 };
