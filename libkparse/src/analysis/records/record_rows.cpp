@@ -15,8 +15,7 @@ RecordRows::RecordRows(FieldVisitor& visitor, const std::vector<std::string>& ca
 
 // Columns (Arrow tables): The columns are the JSON members of [`kparse records`](json-members.md#records),
 // [`kparse frames`](json-members.md#frames-and-dump) and [`kparse lint`](json-members.md#finding-object) in snake_case.
-// Strings are UTF-8, with U+FFFD in place of invalid bytes. The time is in microseconds, and time_ns gives it exactly,
-// as nanoseconds since 1970.
+// Strings are UTF-8, with U+FFFD in place of invalid bytes.
 // Columns (kparse.records): `headers` has the record's headers in wire order. The integer key of a KIP-82 draft has its
 // number as its `name`. The size of a null key or value is null.
 // `key_decoded`, `value_decoded`, `key_schema`, `value_schema` and `carrier` are JSON text.

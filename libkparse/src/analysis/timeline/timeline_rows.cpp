@@ -64,6 +64,7 @@ class SeriesRows final : public FieldVisitor {
 
 }  // namespace
 
+// Columns (Arrow tables): `time` is in microseconds, and `time_ns` gives it exactly, as nanoseconds since 1970.
 // Columns (kparse.timeline): There is a row for each time step of each
 // [series in the report's timeline](json-members.md#timeline). In a row of totals, the label columns, such as `broker`
 // and `topic`, are null.

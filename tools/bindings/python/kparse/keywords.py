@@ -231,10 +231,9 @@ class RecordsOptions(_CaptureOptions, _ValueOptions, total=False):
     without_header: _Pairs | None
     """Only records that lack this header (transaction markers are left out)."""
     fate: str | Iterable[str] | None
-    """Only copies that were stored, delivered, refused, repeated, aborted, skipped or damaged, those whose fate is
-    unknown, or all."""
+    """Only these copies: stored, delivered, refused, repeated, aborted, skipped, damaged, unknown or all."""
     batches: bool | None
-    """List each batch in place of its records, with its compression, sizes, producer and CRC."""
+    """List batches, with their compression, sizes and CRC."""
     unverified: bool | None
     """Also list the complete records of batches that were only partly captured. They are marked, because their CRC
     cannot be checked."""
