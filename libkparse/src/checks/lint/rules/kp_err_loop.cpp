@@ -136,7 +136,7 @@ KPARSE_RULE(
         "are counted separately. Repeated Heartbeats in one rebalance, admin tools, elections among brokers and a new "
         "member's MEMBER_ID_REQUIRED do not count. CONCURRENT_TRANSACTIONS is reported only if retries get it for a "
         "second without a success.",
-    .why = "This error is normally transient, but here it persists.",
+    .why = "This error is normally rare and brief, but here it keeps coming.",
     .fix = "Check the state of the topic or group, and that the client corrects its request before it retries.",
     .example = "10.0.0.1:50000 (\"t1\") got UNSTABLE_OFFSET_COMMIT (88) from OffsetFetch for group g 4 times in 1.5 s.",
     .sources = "redpanda#6423", .options = options, .instead = instead);

@@ -9,10 +9,10 @@ using ErrRetry = ErrorRule<Severity::notice>;
 }  // namespace
 
 KPARSE_RULE(ErrRetry, Needs::exchange, .id = "KP-ERR-RETRY", .severity = Severity::notice, .scope = RuleScope::frame,
-            .condition = "Like KP-ERR-REFUSED, for error codes from which clients recover on their own. "
+            .condition = "Like KP-ERR-REFUSED, for error codes from which a client can recover. "
                          "CONCURRENT_TRANSACTIONS is only an info until retries have got it for a second.",
             .why = "A correct client recovers on its own, but frequent retries cost time (see KP-ERR-LOOP).",
-            .fix = "No action is needed if this is rare.",
+            .fix = "Check that the client handles this error before it goes on. A mature library does.",
             .example =
                 "Produce to 10.0.0.2:9092 returned NOT_LEADER_OR_FOLLOWER (6) for orders-0: This broker does not act "
                 "as the partition's leader. The client must refresh its metadata and use the leader.",
