@@ -31,4 +31,4 @@ miss:
       begin: "4s"
       steps:
         - {request: SyncGroup, version: 3, body: {groupId: g, generationId: 4, memberId: m-3, groupInstanceId: i, assignments: []}, answer: {assignment: {message: ConsumerProtocolAssignment, version: 0, body: {assignedPartitions: [{topic: orders, partitions: [2]}]}}}}
-message: "g: orders-2 is assigned to both m-2 and m-3 in generation 4."
+message: "g: SyncGroup assigns orders-2 to both m-2 and m-3 in generation 4."

@@ -5,4 +5,4 @@ hit:
   steps:
     - {token: "n,a=alice,\x01auth=Bearer abc.def.ghi\x01\x01"}
 also: [KP-SASL-PLAINTEXT]
-message: "10.0.0.1:50000 sends a bare SASL OAUTHBEARER token without SaslHandshake: a broker reads it as a malformed request."
+message: "10.0.0.1:50000 sends a bare SASL OAUTHBEARER token without SaslHandshake, and no reply was captured."

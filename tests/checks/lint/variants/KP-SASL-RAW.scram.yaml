@@ -5,4 +5,4 @@ hit:
   closedBy: server
   steps:
     - {token: "n,,n=alice,r=abcdefgh"}
-message: "10.0.0.1:50000 sends a bare SASL SCRAM token without SaslHandshake: a broker reads it as a malformed request."
+message: "10.0.0.1:50000 sends a bare SASL SCRAM token without SaslHandshake, and no reply was captured."

@@ -131,7 +131,7 @@ KPARSE_RULE(AssignNone, Needs::traffic, .id = "KP-ASSIGN-NONE", .severity = Seve
                 "Heartbeat at least 2 s later still succeeds in that generation. The capture must have the leader's "
                 "JoinGroup and SyncGroup and the topic's Metadata. Partitions that change owner in a cooperative "
                 "rebalance, and Kafka Streams groups, do not count.",
-            .why = "Nobody consumes those partitions, although the group looks stable.",
+            .why = "No member is told to read those partitions, although the group looks stable.",
             .fix =
                 "Check that the leader has current metadata for all members' topics, and check its assignor. "
                 "Restarting the leader starts a new assignment.",

@@ -51,7 +51,7 @@ class AssignTwice final : public GroupPayloadRule {
       if (owner->empty()) *owner = member;
       if (*owner == member) return;
       hit({.topic = p.topic.name, .partition = p.partition, .group = call.group, .any_client = true}, [&](Text& t) {
-        t << Quoted{call.group} << ": " << Partition{p.topic.name, p.partition} << " is assigned to both "
+        t << Quoted{call.group} << ": SyncGroup assigns " << Partition{p.topic.name, p.partition} << " to both "
           << Quoted{*owner} << " and " << Quoted{member} << " in generation " << call.generation << ".";
       });
     });
@@ -68,9 +68,10 @@ KPARSE_RULE(
     AssignTwice, Needs::message, .id = "KP-ASSIGN-TWICE", .severity = Severity::error, .scope = RuleScope::group,
     .condition = "In one generation of a classic consumer group, SyncGroup gives the same partition to two members.",
     .why =
-        "Both members process its records, and they overwrite each other's committed offsets. The broker does not "
-        "check assignments.",
+        "The broker does not check assignments. Members that get the same partition both process its records, and "
+        "overwrite each other's committed offsets.",
     .fix = "Fix, update or change the assignor of the group's leader (partition.assignment.strategy).",
-    .example = "g: orders-2 is assigned to both m-1 and m-2 in generation 4.", .sources = "ConsumerPartitionAssignor");
+    .example = "g: SyncGroup assigns orders-2 to both m-1 and m-2 in generation 4.",
+    .sources = "ConsumerPartitionAssignor");
 
 }  // namespace kparse::lint::kp_assign_twice

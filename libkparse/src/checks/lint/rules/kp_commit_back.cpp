@@ -58,8 +58,9 @@ class CommitBack final : public Rule {
 KPARSE_RULE(
     CommitBack, Needs::traffic, .id = "KP-COMMIT-BACK", .severity = Severity::notice, .scope = RuleScope::group,
     .condition =
-        "The coordinator accepts an OffsetCommit with a lower offset than the group's previous one for that partition. "
-        "Transactional commits, and a first commit from outside the group (a tool that resets offsets), do not count.",
+        "The coordinator accepts an OffsetCommit with a lower offset than the last captured one of that group and "
+        "partition. Transactional commits, and a first commit from outside the group (a tool that resets offsets), do "
+        "not count.",
     .why =
         "Unless the application seeks back on purpose, the records in between are processed again after the next "
         "restart or rebalance.",

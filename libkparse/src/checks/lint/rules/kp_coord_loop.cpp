@@ -34,7 +34,7 @@ class CoordLoop final : public Rule {
     n->refused = false;
     n->node = c.node;
     follow(*n, c.key, error_code::not_coordinator,
-           "broker " + std::to_string(c.node) + " is named as coordinator but returns NOT_COORDINATOR (16)");
+           "FindCoordinator names broker " + std::to_string(c.node) + ", but the requests get NOT_COORDINATOR (16)");
   }
 
   void on_error(const ErrorSeen& e) override {
@@ -127,7 +127,7 @@ KPARSE_RULE(
     CoordLoop, Needs::traffic, .id = "KP-COORD-LOOP", .severity = Severity::error, .scope = RuleScope::group,
     .condition =
         "For one client and one group or transactional id, FindCoordinator returns COORDINATOR_NOT_AVAILABLE (15) at "
-        "least coord-loop-min times in a row, or just as often names the same broker again after that broker returned "
+        "least coord-loop-min times in a row, or just as often names the same broker again after a request got "
         "NOT_COORDINATOR (16). That lasts for 5 seconds, or until the end of the capture.",
     .why = "The client cannot start without a coordinator. The offsets or transaction state topic may be unavailable, "
            "or the client may send its requests to the wrong broker.",

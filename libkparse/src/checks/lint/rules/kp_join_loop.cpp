@@ -53,7 +53,8 @@ KPARSE_RULE(JoinLoop, Needs::traffic, .id = "KP-JOIN-LOOP", .severity = Severity
             .condition =
                 "After MEMBER_ID_REQUIRED (79), the client sends JoinGroup without a member id again on the same "
                 "connection, at least join-loop-min times in a row.",
-            .why = "The client never joins the group.", .fix = "Retry with the member id from the response (KIP-394).",
+            .why = "The client cannot join the group until it sends that id.",
+            .fix = "Retry with the member id from the response (KIP-394).",
             .example = "g: 10.0.0.1:50000 ignores the member id that it was given (3 times).",
             .sources = "kafka-python#2598; KIP-394", .options = options);
 

@@ -37,7 +37,9 @@ class GssapiRaw final : public Rule {
     bool& later = later_[c];
     if (later) return;
     later = true;
-    if (!gssapi(f.data, f.size)) return;
+    // The capture may lack the handshake.
+    const bool from_start = !c.segments || c.flow(Side::client).syn || c.responses > 0;
+    if (!from_start || c.lost[static_cast<std::size_t>(Side::client)] || !gssapi(f.data, f.size)) return;
     hit({.conn = &c, .at = &f.first}, [&](Text& t) {
       t << who(c) << " sends a GSSAPI token without SaslHandshake (read as an API key: "
         << load_be<std::int16_t>(f.data.data()) << ").";

@@ -40,7 +40,7 @@ class RawToken final : public Rule {
     hit({.cause = state.mechanism, .conn = &c, .at = &state.at}, [&](Text& t) {
       t << who(c) << " sends a bare SASL " << state.mechanism << " token ";
       if (state.handshake_version < 0) {
-        t << "without SaslHandshake: a broker reads it as a malformed request.";
+        t << "without SaslHandshake, and no reply was captured.";
       } else {
         t << "after SaslHandshake v" << state.handshake_version << ", which requires SaslAuthenticate requests.";
       }
@@ -70,9 +70,7 @@ KPARSE_RULE(RawToken, Needs::packets, .id = "KP-SASL-RAW", .severity = Severity:
             .fix =
                 "Turn the SASL handshake on in the client (Net.SASL.Handshake in Sarama), or update the client. "
                 "After SaslHandshake v1, it must send each token in a SaslAuthenticate request.",
-            .example =
-                "10.0.0.1:50000 sends a bare SASL PLAIN token without SaslHandshake: a broker reads it as a "
-                "malformed request.",
+            .example = "10.0.0.1:50000 sends a bare SASL PLAIN token without SaslHandshake, and no reply was captured.",
             .sources = "KIP-43; KIP-152; RFC 4616");
 
 }  // namespace kparse::lint::kp_sasl_raw

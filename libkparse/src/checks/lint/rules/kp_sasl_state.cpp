@@ -7,6 +7,10 @@
 namespace kparse::lint::kp_sasl_state {
 namespace {
 
+bool lacks_handshake(const Conn& c) noexcept {
+  return c.from_syn && !c.lost[0] && c.login && c.login->handshake_version() < 0;
+}
+
 class SaslState final : public Rule {
  public:
   using Rule::Rule;
@@ -20,10 +24,10 @@ class SaslState final : public Rule {
     const Subject s = subject(frames());
     hit({.cause = s.text(), .error_code = e.code}, [&](Text& t) {
       t << conn().server() << " returned ILLEGAL_SASL_STATE to " << who(conn()) << ": ";
-      if (s.api_key == api_key::sasl_handshake) {
+      if (s.api_key == api_key::sasl_authenticate && lacks_handshake(conn())) {
+        t << "SaslAuthenticate was sent without SaslHandshake.";
+      } else if (s.api_key == api_key::sasl_handshake || s.api_key == api_key::sasl_authenticate) {
         t << "this listener does not use SASL, or does not expect it at this point.";
-      } else if (s.api_key == api_key::sasl_authenticate) {
-        t << "SaslAuthenticate was sent without a handshake, or to a listener without SASL.";
       } else {
         t << "the request was " << s.text() << ".";
       }
