@@ -12,6 +12,7 @@
 #include "command/proxy_output.h"
 #include "command/shared/lint_run.h"
 #include "command/shared/message_name.h"
+#include "options/annotate_option.h"
 #include "options/check_status.h"
 #include "options/command.h"
 #include "options/header_setup.h"
@@ -79,7 +80,8 @@ class ProxyCommand final : public Command {
         .takes = Takes::recording | Takes::secrets | Takes::values | Takes::records | Takes::headers | Takes::schemas,
         .arguments = "BROKER[,...] [-- COMMAND...]",
         .short_help =
-            "--listen --show --write --fail-on --fault --deadline --map --tls --ca --properties --format --output"};
+            "--listen --show --annotate --write --fail-on --fault --deadline --map --tls --ca --properties --format "
+            "--output"};
   }
 
   void take_arguments(std::vector<std::string>& arguments) override { brokers_.take_command(arguments); }
@@ -95,6 +97,7 @@ class ProxyCommand final : public Command {
           listing_ = std::array<std::optional<Listing>, 4>{Listing::frames, Listing::dump, Listing::records}[choice];
           show_given_ = true;
         });
+    add_annotate_option(table, annotate_);
     add_repeated(table, {"--fault", "RULE", "Inject a fault, such as api=Produce,nth=2,cut; may be repeated"},
                  append_to(rules_));
     add_value(table,
@@ -125,6 +128,11 @@ class ProxyCommand final : public Command {
     for (const std::string& text : rules_)
       if (const auto wrong = parse_fault_rule(text, server_.faults.emplace_back(), find_named_api))
         return fmt::format("--fault '{}': {}{}", text, wrong->message, hint_for(*wrong));
+    if (annotate_) {
+      if (std::string wrong = conflict_with_annotate(options.format); !wrong.empty()) return wrong;
+      if (show_given_ && listing_ != Listing::dump) return "--annotate shows whole messages: leave out --show";
+      listing_ = Listing::dump;
+    }
     if (options.format == Format::json || options.format == Format::sarif) {
       if (listing_ && show_given_)
         return fmt::format("--format {} has only the findings: leave out --show", name_of(options.format));
@@ -139,6 +147,7 @@ class ProxyCommand final : public Command {
 
   int run(Context& context) override {
     if (const int wrong = lint_.load(context, "proxy")) return wrong;
+    lint_.be_strict();
     HeaderSetup headers;
     if (const int wrong = headers.load(context)) return wrong;
     Diagnostics& diagnostics = context.diagnostics;
@@ -212,7 +221,8 @@ class ProxyCommand final : public Command {
                        .bytes = options.bytes,
                        .records = records,
                        .records_as = options.records,
-                       .width = context.width()},
+                       .width = context.width(),
+                       .annotate = annotate_},
                       context.out, analyzers, summary);
         });
     outer.failed_check = context.failed_check;
@@ -229,7 +239,7 @@ class ProxyCommand final : public Command {
   std::optional<std::string> listen_;
   std::optional<std::uint64_t> seed_;
   std::optional<Listing> listing_ = Listing::frames;
-  bool show_given_ = false, requires_faults_ = false;
+  bool annotate_ = false, show_given_ = false, requires_faults_ = false;
   LintRun lint_;
 };
 

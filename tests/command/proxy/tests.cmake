@@ -2,7 +2,7 @@
 # kparse proxy between real clients and librdkafka's mock cluster, and between sockets that the tests drive by hand.
 if(KPARSE_TOOLS)
   kparse_test(proxy_refusal_test SOURCES refusal_test.cpp USES kparse_tool_relay)
-  foreach(part command extcap faults findings forwarding mock_cluster secrets setups tls)
+  foreach(part annotate command extcap faults findings forwarding mock_cluster secrets setups strictness tls)
     kparse_script_test(proxy_${part} ${part}_test.py)
   endforeach()
   set(plugin "")

@@ -11,6 +11,18 @@
 #include "analysis/render/json_renderer.h"
 
 namespace kparse::cli {
+namespace {
+
+/// A message changes when the response comes, a later occurrence is worse, or a topic id gets its name.
+std::string news_in(const std::string& message, const std::string& printed) {
+  if (message == printed) return "";
+  const std::string sentences = printed + ' ';
+  const auto same = static_cast<std::size_t>(std::ranges::mismatch(message, sentences).in1 - message.begin());
+  const std::size_t end = std::string_view(message).substr(0, same).rfind(". ");
+  return end == std::string_view::npos ? message : std::string(analysis::as_above) + message.substr(end);
+}
+
+}  // namespace
 
 FindingStream::FindingStream(Context& context, findings::Baseline& known, const Cluster& cluster, Severity least)
     : context_(context), known_(known), cluster_(cluster), least_(least), live_(context.feed != nullptr) {}
@@ -53,15 +65,32 @@ void FindingStream::release() {
     std::optional<Severity>& worst = finding.injected ? worst_injected_ : worst_;
     if (held.counts && worst < finding.severity()) worst = finding.severity();
     if (!held.prints) continue;
-    print(finding);
+    print(held);
     printed_ = true;
   }
   held_.clear();
 }
 
+void FindingStream::omit_printed(std::vector<Finding>& findings) const {
+  for (Finding& finding : findings) {
+    const auto printed = texts_.find(finding.order);
+    if (printed == texts_.end()) continue;
+    finding.message = news_in(finding.message, printed->second);
+    finding.mistakes.clear();
+  }
+}
+
 // JSON (finding object): On live traffic, `early` marks a finding that was printed when it first occurred.
-void FindingStream::print(const Finding& finding) {
-  if (context_.options.format == Format::text) return context_.out.write(finding_line(finding, context_.color()));
+void FindingStream::print(const Held& held) {
+  const Finding& finding = held.finding;
+  if (context_.options.format == Format::text) {
+    if (texts_.size() >= max_remembered) texts_.erase(texts_.begin());
+    if (held.counts) texts_[finding.order] = finding.message;  // An overdue request has a number of another table.
+    context_.out.write(finding_line(finding, context_.color()));
+    const std::string advice = advice_line(finding, context_.color());
+    if (!advice.empty() && advised_.insert(finding.rule).second) context_.out.write(advice);
+    return;
+  }
   JsonRenderer json(context_.out);
   Fields fields(json, context_.options.captures);
   fields.object({}, [&] {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -32,6 +33,8 @@ class FindingStream final : public FindingListener {
   void release();
   /// Whether anything was printed.
   [[nodiscard]] bool printed() const noexcept { return printed_; }
+  /// Removes what has been printed as text from these findings, so that the totals at the end do not repeat it.
+  void omit_printed(std::vector<Finding>& findings) const;
   /// The highest severity among the released findings, apart from requests that were only overdue.
   [[nodiscard]] std::optional<Severity> worst(bool with_injected) const noexcept {
     return with_injected ? std::max(worst_, worst_injected_) : worst_;
@@ -45,7 +48,7 @@ class FindingStream final : public FindingListener {
   };
 
   void add(const Finding& finding, bool prints, bool counts);
-  void print(const Finding& finding);
+  void print(const Held& held);
 
   Context& context_;
   findings::Baseline& known_;
@@ -56,6 +59,8 @@ class FindingStream final : public FindingListener {
   std::size_t next_order_ = 0;
   std::set<std::string> overdue_;                              ///< Fingerprints.
   std::set<std::pair<std::uint64_t, std::string_view>> seen_;  ///< The newest connections, and their rules.
+  std::map<std::size_t, std::string> texts_;                   ///< The messages printed as text, by Finding::order.
+  std::set<const RuleInfo*> advised_;
   std::vector<Held> held_;
   std::optional<Severity> worst_, worst_injected_;
 };

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "analysis/findings/findings_out.h"
+#include "checks/lint/engine/strictness.h"
 #include "command/shared/finding_stream.h"
 #include "kparse/analysis/rows.h"
 #include "options/check_status.h"
@@ -73,6 +74,8 @@ int LintRun::load(Context& context, std::string_view command) {
   return status_done;
 }
 
+void LintRun::be_strict() { options_ = lint::strictly(std::move(options_)); }
+
 bool LintRun::lists_infos() const noexcept { return !options_.select.empty() || fail_on_.at_least == Severity::info; }
 
 bool LintRun::fails(const Findings& found) const {
@@ -82,7 +85,7 @@ bool LintRun::fails(const Findings& found) const {
          });
 }
 
-void LintRun::show(Context& context, Summary& summary) const {
+void LintRun::show(Context& context, Summary& summary, const FindingStream& stream) const {
   Findings& found = summary.shards.front().findings.value();
   found.known = std::erase_if(found.findings, [this](const Finding& f) { return known_.has(f); });
   const Severity least = fail_on_.at_least.value_or(Severity::warning);
@@ -92,6 +95,7 @@ void LintRun::show(Context& context, Summary& summary) const {
   if (context.options.format == Format::ndjson || context.rows != nullptr)
     for (const std::string& what : unsaid(found)) context.diagnostics.warning("", what);
   if (context.rows != nullptr) return (void)exit_status(describe_rows(summary, RowKind::findings, *context.rows));
+  stream.omit_printed(found.findings);
   context.show(summary, {.view = View::findings, .all = all_, .list_infos = lists_infos()});
 }
 
@@ -141,7 +145,7 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
     if (baseline->would_replace() && !live && selected_nothing(summary.run))
       context.files->mark_incomplete("no request was selected");
   }
-  show(context, summary);
+  show(context, summary, stream);
   // A finding that was printed counts even if it has expired since.
   const bool failed = fails(found) || (found.left_out > 0 && stream.worst(!allow_injected_) >= fail_on_.at_least);
   if (!fail_on_.at_least) return status;

@@ -14,6 +14,8 @@
 
 namespace kparse::cli {
 
+class FindingStream;
+
 /// The functions return an ExitStatus and print their errors.
 class LintRun {
  public:
@@ -23,12 +25,14 @@ class LintRun {
   void add_options(OptionTable& table);
   /// Checks the options, and reads the configuration and the baseline.
   [[nodiscard]] int load(Context& context, std::string_view command);
+  /// After load(): judges a client's bytes as `kparse decode` does.
+  void be_strict();
   /// Prints the findings, those of live traffic also as they occur, and applies --fail-on.
   [[nodiscard]] int run(Context& context, const RecordOptions& records, const Analyze& analyze);
 
  private:
   /// Removes what the baseline lists, and prints the rest.
-  void show(Context& context, Summary& summary) const;
+  void show(Context& context, Summary& summary, const FindingStream& stream) const;
   [[nodiscard]] bool lists_infos() const noexcept;
   [[nodiscard]] bool fails(const Findings& found) const;
 

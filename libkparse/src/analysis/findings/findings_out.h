@@ -38,6 +38,9 @@ template <class L>
   return found;
 }
 
+/// Stands for the first sentences of a message, if they were printed when the finding occurred.
+inline constexpr std::string_view as_above = "As above";
+
 [[nodiscard]] Style style_of(Severity);
 /// Whether RuleInfo::fix adds anything to a finding. It does not if there is nothing to do, or if the advice depends on
 /// the error code and is in the message.
@@ -66,10 +69,13 @@ void describe(Fields&, const AcknowledgedRecords&);
 /// SARIF 2.1.0, with one run for each; unsaid() and the doubt as notifications.
 void write_sarif(Output&, const std::vector<Found>&, const CheckResult& check = {});
 /// For people: by severity and rule, each rule with what to do. `all`: every finding, however many there are of a rule.
-/// Without `all` or `list_infos`, info findings are only counted.
+/// Without `all` or `list_infos`, info findings are only counted. So is a finding without a message, which stands for
+/// one that was printed when it occurred.
 void compose(Page&, const Found&, bool all, bool list_infos, const CheckResult& check = {});
 /// One line with its line feed, for a finding that has just occurred.
 [[nodiscard]] std::string finding_line(const Finding&, bool color);
+/// The line with the rule's advice that may follow it, or "" if this finding needs none.
+[[nodiscard]] std::string advice_line(const Finding&, bool color);
 /// For a report: the first error of each rule, with its time of day, and one line for the other findings.
 void compose_top(Page&, const Found&, const RunStats&);
 

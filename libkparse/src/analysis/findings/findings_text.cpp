@@ -67,9 +67,11 @@ std::vector<std::string> excerpt_lines(const Finding& f) {
 
 /// For a finding that names its mistake, the rule's advice is too general, or about another cause.
 bool needs_no_advice(const Finding* f) {
-  if (f->injected) return true;
+  if (f->injected || f->message.starts_with(as_above)) return true;
   return !f->mistakes.empty() && f->mistakes.front().kind != "unexplained" && f->mistakes.front().kind != "crc";
 }
+
+bool was_printed(const Finding* f) { return f->message.empty(); }
 
 std::string heading(const RuleInfo& rule, Severity level, std::uint64_t times) {
   const std::string_view severity = name_of(level);
@@ -149,6 +151,8 @@ void compose(Page& page, const Found& found, bool all, bool list_infos, const Ch
                                check.doubt),
                    0);
   if (check.unselected > 0) page.line(0, "The selection leaves out {}.", plural(check.unselected, "finding"));
+  if (std::ranges::any_of(found.all.findings, [](const Finding& f) { return was_printed(&f); }))
+    page.line(0, "Findings that were printed above are not repeated.");
   for (const Severity severity : worst_first) {
     std::vector<std::pair<const RuleInfo*, std::vector<const Finding*>>> rules;
     for (const Finding& f : found.all.findings) {
@@ -165,9 +169,11 @@ void compose(Page& page, const Found& found, bool all, bool list_infos, const Ch
                 plural(rules.size(), "rule"));
       continue;
     }
-    for (const auto& [rule, findings] : rules) {
+    for (auto& [rule, findings] : rules) {
       std::uint64_t times = 0;
       for (const Finding* f : findings) times += f->count;
+      const std::size_t printed = std::erase_if(findings, was_printed);
+      if (findings.empty() && times <= printed) continue;
       page.blank();
       page.heading(heading(*rule, severity, times));
       std::size_t shown = 0;
@@ -182,7 +188,7 @@ void compose(Page& page, const Found& found, bool all, bool list_infos, const Ch
         const std::size_t more = findings.size() - shown;
         page.line(9, "{} (use --all to list every finding)", plural(more, "more finding"));
       }
-      if (has_own_advice(*rule) && findings.front()->severity() == rule->severity &&
+      if (printed == 0 && has_own_advice(*rule) && findings.front()->severity() == rule->severity &&
           !std::ranges::all_of(findings, needs_no_advice))
         page.paragraph(printable(for_any_client(rule->fix)), 9, fmt::format("      {}  ", styled(Style::green, "▸")));
     }
@@ -201,6 +207,11 @@ std::string finding_line(const Finding& f, bool color) {
   return fmt::format("{}  {}  {}  {} (packet {})\n{}", rfc3339(at.time_ns).substr(11, 12),
                      paint(style_of(f.severity()), name_of(f.severity())), paint(Style::bold, f.rule->id),
                      printable(marked_message(f)), at.packet, excerpts);
+}
+
+std::string advice_line(const Finding& f, bool color) {
+  if (!has_own_advice(*f.rule) || f.severity() != f.rule->severity || needs_no_advice(&f)) return "";
+  return fmt::format("{:14}{}  {}\n", "", Painter(color)(Style::green, "▸"), printable(for_any_client(f.rule->fix)));
 }
 
 /// "2 rules warn", or nothing.

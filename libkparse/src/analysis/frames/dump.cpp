@@ -6,6 +6,7 @@
 #include <sstream>
 #include <string>
 
+#include "analysis/annotate/hex_view.h"
 #include "analysis/frames/frame_line.h"
 #include "analysis/frames/frame_rows.h"
 #include "analysis/frames/message_selection.h"
@@ -16,6 +17,7 @@
 #include "checks/diagnose/diagnoser.h"
 #include "checks/lint/connections/header_tags.h"
 #include "kparse/api_key.h"
+#include "kparse/field_path.h"
 #include "kparse/json.h"
 #include "protocol/decode/misread.h"
 #include "protocol/dump/unknown_tags.h"
@@ -47,7 +49,9 @@ class Dump final : public Observer {
         out_(out),
         selection_(selection),
         json_(json_options(options)),
-        paint_(options.color) {}
+        paint_(options.color) {
+    if (options.annotate) view_.emplace(out, paint_, options.width, json_.options());
+  }
 
   void end_request(const ConversationInfo& c, const Request& r, const Error& error) override {
     remember_secrets(c, r);
@@ -62,8 +66,13 @@ class Dump final : public Observer {
     if (const BodyFacts f = facts_; f.inner_api_key >= 0 && r.answer_expected)
       context.inner.add(r.serial, {f.inner_api_key, f.inner_version});
     if (shown_ && r.known && is_suspect(error, r.header_whole, true))
-      explain(diagnoser().request(r, context.lossy), *r.api->request, r.body_version(), r.frame, r.body, context);
-    finish();
+      explain(diagnoser(c).request(r, context.lossy), *r.api->request, r.body_version(), r.frame, r.body, context);
+    finish(r.frame, {.header = ViewedMessage::Header::request,
+                     .header_version = r.header_version,
+                     .message = r.known ? r.api->request : nullptr,
+                     .version = r.body_version(),
+                     .unknown_body = "body of an unknown API or version",
+                     .context = body_context(context, {-1, -1})});
   }
 
   void end_response(const ConversationInfo& c, const Response& r, const Error& error) override {
@@ -83,11 +92,18 @@ class Dump final : public Observer {
       body(r.frame, r.known && r.header_whole, r.api ? r.api->response : nullptr, r.version, r.body, context, inner,
            error);
       if (shown_ && r.known && is_suspect(error, r.header_whole, false))
-        explain(diagnoser().response(r, context.lossy), *r.api->response, r.version, r.frame, r.body, context);
+        explain(diagnoser(c).response(r, context.lossy), *r.api->response, r.version, r.frame, r.body, context);
     } else if (r.frame.error) {
       append_error_member(w_, r.frame.error);
     }
-    finish();
+    const bool known = r.matched && r.known;
+    finish(r.frame,
+           {.header = ViewedMessage::Header::response,
+            .header_version = known ? r.header_version : 0,
+            .message = known ? r.api->response : nullptr,
+            .version = r.version,
+            .unknown_body = r.matched ? "body of an unknown API or version" : "body of an unknown request's response",
+            .context = body_context(context, inner)});
   }
 
   void on_unanswered(const ConversationInfo& c, std::uint64_t serial) override {
@@ -103,7 +119,7 @@ class Dump final : public Observer {
     heading(c, t.frame.from, t.frame.first, t.frame.completed.time_ns,
             fmt::format("SASL token, {} bytes", t.frame.size));
     append_error_member(w_, t.frame.error);
-    finish();
+    finish(t.frame, {.unknown_body = "token"});
   }
 
   void on_gap(const ConversationInfo& c, const Gap& g) override {
@@ -117,7 +133,7 @@ class Dump final : public Observer {
 
   void on_not_a_frame(const ConversationInfo& c, const NotAFrame& n) override {
     if (!n.kafka || contexts_[c].lossy || name_foreign(n.bytes).sure) return;
-    const diagnose::Diagnosis diagnosis = diagnoser().unframed(n);
+    const diagnose::Diagnosis diagnosis = diagnoser(c).unframed(n);
     if (!diagnosis.is_explained() || !start(!selection_ || selection_->shows_remarks())) return;
     append_malformed_members(w_, options_.captures, c, n);
     heading(c, n.from, n.at, n.at.time_ns, "malformed request");
@@ -213,11 +229,7 @@ class Dump final : public Observer {
             std::pair<int, int> inner, Error error) {
     if (known && message) {
       w_.key("body");
-      const auto name = [](const void* with, const std::uint8_t* id) noexcept {
-        return static_cast<const Cluster*>(with)->topic_name(id);
-      };
-      const BodyContext given{
-          context.protocol_type, context.protocol_name, context.mechanism, inner.first, inner.second, name, &cluster_};
+      const BodyContext given = body_context(context, inner);
       const bool withheld = !options_.show_secrets && may_hold_secrets(*message, bytes) &&
                             (!frame.whole() || is_malformed(json_.impl().programs, *message, version, bytes));
       JsonWriter unseen;
@@ -241,10 +253,19 @@ class Dump final : public Observer {
     append_error_member(w_, error);
   }
 
-  diagnose::Diagnoser& diagnoser() {
+  diagnose::Diagnoser& diagnoser(const ConversationInfo& c) {
     if (!diagnoser_) diagnoser_.emplace();
     diagnoser_->begin_message();
+    diagnoser_->set_sender(c.number);
     return *diagnoser_;
+  }
+
+  [[nodiscard]] BodyContext body_context(const Context& context, std::pair<int, int> inner) const noexcept {
+    const auto name = [](const void* with, const std::uint8_t* id) noexcept {
+      return static_cast<const Cluster*>(with)->topic_name(id);
+    };
+    return {
+        context.protocol_type, context.protocol_name, context.mechanism, inner.first, inner.second, name, &cluster_};
   }
 
   bool is_suspect(const Error& error, bool header_whole, bool request) {
@@ -257,7 +278,7 @@ class Dump final : public Observer {
     if (diagnosis.is_explained() && diagnosis.mistakes[0].field == "size") context.lossy = true;
     if (!diagnosis.mistakes.empty()) return add_diagnoses({std::move(diagnosis)});
     if (frame.whole())
-      add_diagnoses(diagnoser().batches_in(message, version, frame.data, body, json_.options().record_limits));
+      add_diagnoses(diagnoser_->batches_in(message, version, frame.data, body, json_.options().record_limits));
   }
 
   void add_diagnoses(std::vector<diagnose::Diagnosis> diagnoses) {
@@ -268,6 +289,10 @@ class Dump final : public Observer {
         for (Mistake& mistake : d.mistakes) std::ranges::fill(mistake.excerpt, '*');
     if (options_.format == Format::text) {
       for (const diagnose::Diagnosis& d : diagnoses) {
+        if (options_.with_findings && !d.mistakes.empty()) {
+          diagnosis_text_ += "  " + paint_(Style::red, "malformed at " + printable(d.mistakes.front().field)) + '\n';
+          continue;
+        }
         diagnosis_text_ +=
             hanging("  ", paint_(Style::red, d.sentence()), 2, options_.width == 0 ? SIZE_MAX / 2 : options_.width);
         for (const Mistake& mistake : d.mistakes) {
@@ -293,13 +318,45 @@ class Dump final : public Observer {
   // JSON (dump): `notes` are problems that did not stop decoding.
   void notes() {
     if (json_.notes().empty()) return;
+    if (view_) {
+      for (const Note& n : shown_ ? json_.notes() : std::span<const Note>()) {
+        char path[256];
+        diagnosis_text_ += fmt::format("  {}{}{}: {}\n", name_of(n.rule), n.node == no_node ? "" : " at ",
+                                       n.node == no_node ? "" : path_of(n.node, path), message_of(n.rule));
+      }
+      return;
+    }
     w_.key("notes");
     w_.begin_array();
     for (const Note& n : json_.notes()) write_note(w_, n);
     w_.end_array();
   }
 
+  void annotate(const Frame& frame, ViewedMessage message) {
+    const std::uint64_t missing = frame.size - frame.data.size();
+    // After a gap, the capture may have later bytes of the message, but they cannot be decoded.
+    const std::string why_cut = frame.whole()
+                                    ? ""
+                                    : fmt::format("the capture {} the message here; its last {} not shown",
+                                                  frame.error.code == Code::cut ? "has cut" : "lacks a part of",
+                                                  missing == 1 ? "byte is" : fmt::format("{} bytes are", missing));
+    message.size = frame.size;
+    message.bytes = frame.data;
+    message.cut = !frame.whole();
+    message.why_cut = why_cut;
+    message.request_secrets = json_.impl().request_secrets;
+    view_->message(message);
+  }
+
+  void finish(const Frame& frame, ViewedMessage message) {
+    if (!view_) return finish();
+    finish([&] { annotate(frame, std::move(message)); });
+  }
   void finish() {
+    finish([this] { write_json_as_text(out_, w_.view(), 2, paint_); });
+  }
+  template <class WriteFields>
+  void finish(const WriteFields& write_fields_as_text) {
     if (!shown_) return;
     w_.end_object();
     if (options_.format != Format::text) w_.newline();
@@ -307,7 +364,7 @@ class Dump final : public Observer {
     if (options_.format == Format::text) {
       const std::string heading = paint_(Style::bold, heading_);
       out_.write(options_.width == 0 ? heading + '\n' : hanging("", heading, 0, options_.width));
-      write_json_as_text(out_, w_.view(), 2, paint_);
+      write_fields_as_text();
       out_.write(std::exchange(diagnosis_text_, {}));
       out_.write('\n');
     } else {
@@ -328,6 +385,7 @@ class Dump final : public Observer {
   Painter paint_;
   std::string heading_, diagnosis_text_;
   std::optional<diagnose::Diagnoser> diagnoser_;
+  std::optional<HexView> view_;  ///< With --annotate.
   ConnectionMap<Context> contexts_;
 };
 

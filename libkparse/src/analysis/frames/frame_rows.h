@@ -18,6 +18,7 @@ namespace kparse::analysis {
 struct ListingSetup : ListingOptions {
   const std::vector<std::string>& captures;
   FieldVisitor* rows = nullptr;  ///< Gets typed rows in place of the output: see kparse/analysis/rows.h.
+  bool with_findings = false;    ///< Findings are printed between the messages, and have their diagnoses.
 };
 
 class MessageSelection;

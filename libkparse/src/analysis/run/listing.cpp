@@ -347,6 +347,8 @@ Status list_with(const std::vector<std::string>& files, const PipelineOptions& p
         return {Failure::bad_argument, std::move(wrong)};
     if (std::string wrong = wrong_with(pipeline.split); !wrong.empty())
       return {Failure::bad_argument, std::move(wrong)};
+    if (options.annotate && (options.listing != Listing::dump || format != Format::text))
+      return {Failure::bad_argument, "only a dump in text can be annotated"};
     if (options.batches && options.record_template)
       return {Failure::bad_argument, "batches cannot be listed with a template"};
     if (rows != nullptr && (options.listing == Listing::dump || options.record_template))
@@ -356,7 +358,7 @@ Status list_with(const std::vector<std::string>& files, const PipelineOptions& p
     PipelineOptions reading = pipeline;
     reading.output = options.count > 0 ? &limit : &out;
     if (reading.cluster == nullptr) reading.cluster = &cluster;
-    const ListingSetup setup{options, files, rows};
+    const ListingSetup setup{options, files, rows, analyzers != nullptr && analyzers->finding_listener != nullptr};
     ListingInput input{reading, analyzers, summary, records};
     Status status = (options.listing == Listing::records ? list_records : list_messages)(input, setup, limit, out);
     out.flush();

@@ -40,18 +40,12 @@ bool is_response(const MessageBytes& input) noexcept {
   return input.message != nullptr && input.message->kind == Kind::response;
 }
 
-LintOptions for_checks(LintOptions options) {
-  options.short_cuts = true;  // Otherwise the rules would not share Strictness.
-  return options;
-}
-
 /// Plays messages to the rules as one connection. Message n is in packet n + 1, which tells whose a finding is.
 class Playback {  // NOLINT(clang-analyzer-optin.performance.Padding): later members are built from earlier ones
  public:
   Playback(const LintOptions& options, Needs available, InterpreterPrograms& programs)
-      : engine_(model_, for_checks(options), nullptr, available),
+      : engine_(model_, strictly(options), nullptr, available),
         interpreter_(info_, cluster_, programs, model_.events(), {}) {
-    engine_.shared<Strictness>().judges_encoder = true;
     engine_.diagnoses().search_every_partial_batch();
   }
 

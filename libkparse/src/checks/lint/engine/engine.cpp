@@ -182,6 +182,8 @@ void Engine::begin_request(const ConversationInfo&, const Request& r) {
   frames_.request = &r;
   if (traffic_.new_client) h.usual_request = 0;
   routine_ = classify(h, current(), r);
+  if (!r.known) [[unlikely]]
+    mistakes_.report_impossible_header(r);
   header_tags(lint::header_tags(r));
   each_of(h, Next::request, Hook::begin_request, routine_, &Rule::begin_request, r);
   mistakes_.begin_body();
@@ -199,7 +201,7 @@ void Engine::end_request(const ConversationInfo&, const Request& r, const Error&
   if (suspect) [[unlikely]]
     mistakes_.report_message();
   if (!failed_) message_trust_.end_message(suspect, marks_.selected);
-  if (here_tells_ && r.answer_expected) said_of_[*traffic_.exchange] = here_;
+  if (here_tells_ && r.answer_expected) said_of_[*traffic_.exchange] = here_ & ~stored_here_;
   leave();
 }
 
@@ -226,6 +228,7 @@ void Engine::end_response(const ConversationInfo&, const Response& r, const Erro
                      pass_body(*r.api->response, r.version, r.body);
   const bool suspect = e || noted || !r.header_whole || !r.frame.whole();
   mistakes_.end_body(suspect);
+  outcomes_.end_response();
   if (!errors_.empty() || throttle_ms_) tell_answered(r, e, noted);
   each(Hook::end_response, e ? Routine::no : routine_, &Rule::end_response, current(), r, e);
   if (suspect) [[unlikely]]
@@ -236,6 +239,7 @@ void Engine::end_response(const ConversationInfo&, const Response& r, const Erro
 
 void Engine::on_error(const ErrorSeen& e) {
   not_routine();
+  outcomes_.note_error(e.code);
   if (wanted(Hook::on_error)) errors_.push_back({e, std::string(e.topic.name), std::string(e.group)});
 }
 
@@ -256,6 +260,7 @@ void Engine::on_records(const RecordsSeen& r) {
 }
 
 void Engine::on_produce_answered(const ProduceAnswered& p) {
+  outcomes_.note_response(p);
   each(Hook::on_produce_answered, p.error == 0 ? Routine::produce : Routine::no, &Rule::on_produce_answered, p);
 }
 void Engine::on_partition(const PartitionSeen& p) {

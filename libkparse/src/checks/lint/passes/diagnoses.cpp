@@ -3,8 +3,9 @@
 
 #include <algorithm>
 
+#include "base/wire/batch_header.h"
+#include "checks/diagnose/crc_explanation.h"
 #include "checks/lint/passes/diagnosis_rules.h"
-#include "checks/lint/records/broker_outcome.h"
 #include "checks/lint/text/subject.h"
 #include "checks/lint/text/telling.h"
 #include "kparse/api_key.h"
@@ -23,6 +24,8 @@ Subject subject_of(const Diagnosis& diagnosis) noexcept {
   const Api* const api = find_api(diagnosis.message->api_key);
   return {api, api->key, static_cast<std::int16_t>(diagnosis.version), diagnosis.message->kind == Kind::response};
 }
+
+bool only_brokers(const LintOptions& options) { return values_of(options, *find_rule(encoding_rule)).front() != 0; }
 
 // Baselines store the causes, so each rule keeps the form that it had without a diagnosis.
 std::string stable_cause(std::string_view rule, const Diagnosis& diagnosis, const Mistake& mistake) {
@@ -71,14 +74,16 @@ bool Diagnoses::is_selected(std::string_view rule) const noexcept {
 void Diagnoses::reset() noexcept {
   message_.reset();
   batch_.reset();
-  outcome_.clear();
+  checksum_.clear();
   of_message_ = of_batch_ = {};
   reporting_ = nullptr;
   used_ = rest_is_misread_ = unframed_ = false;
 }
 
 void Diagnoses::use() noexcept {
-  if (!std::exchange(used_, true)) diagnoser_.begin_message();
+  if (std::exchange(used_, true)) return;
+  diagnoser_.begin_message();
+  if (const Conn* const connection = desk_.conn()) diagnoser_.set_sender(connection->info->number);
 }
 
 const Frame* Diagnoses::frame() const noexcept {
@@ -181,7 +186,7 @@ bool Diagnoses::hides_malformed(int rule, const Place& place, const Conn* connec
     alias = {std::string(entry_of(rule).info.id), std::string(api),
              std::string(place.stable_cause.value_or(place.cause))};
   if (unframed_) return !symptom || hides_symptom(of_message_, rule_of_message(message_.value(), true), rule, alias);
-  if (batch_ && !rule_of_batch(*batch_).empty())
+  if (batch_ && !rule_of_batch(*batch_).empty() && !(crc_is_separate_ && alias.rule == "KP-CRC"))
     return !symptom || hides_symptom(of_batch_, rule_of_batch(*batch_), rule, alias);
   if (consequences_.test(bit) && connection != nullptr && follows_malformed_request(*connection)) return true;
   return hides_in_message(rule, alias) || ignored_.test(bit);
@@ -189,8 +194,7 @@ bool Diagnoses::hides_malformed(int rule, const Place& place, const Conn* connec
 
 std::vector<Mistake> Diagnoses::mistakes_for(int rule, std::string& sentence) {
   if (reporting_ != nullptr) return reporting_->mistakes;
-  if (batch_ && !batch_->mistakes.empty() && batch_->mistakes.front().kind == "crc")
-    return std::exchange(batch_->mistakes, {});
+  if (!checksum_.empty()) return std::exchange(checksum_, {});
   const std::string_view id = entry_of(rule).info.id;
   if (!symptom_rules_.test(static_cast<std::size_t>(rule)) && id != "KP-FRAME-TRUNC") return {};
   const Diagnosis* const diagnosis = unframed_           ? &message_.value()
@@ -199,7 +203,6 @@ std::vector<Mistake> Diagnoses::mistakes_for(int rule, std::string& sentence) {
                                                          : nullptr;
   if (diagnosis == nullptr) return {};
   if (diagnosis->is_explained()) sentence += " Likely cause: " + diagnosis->text();
-  if (field_ != nullptr && !unframed_) sentence += outcome_;
   return diagnosis->mistakes;
 }
 
@@ -221,7 +224,6 @@ void Diagnoses::report(std::string_view rule, const Diagnosis& diagnosis, Sympto
   if (desk_.found(entry_of(number).info, number, place)) {
     Text message;
     message << subject << ": " << diagnosis.text();
-    if (diagnosis.message == nullptr) message << outcome_;
     desk_.say(std::move(message));
   }
   reporting_ = nullptr;
@@ -276,9 +278,26 @@ void Diagnoses::report_unframed(const Diagnosis& diagnosis, const Stamp& at) {
   of_message_ = {};
 }
 
+void Diagnoses::report_impossible_header(const Request& request) {
+  // Smaller values may belong to a newer Kafka.
+  constexpr std::uint16_t impossible = 256;
+  const Frame& sent = request.frame;
+  if (static_cast<std::uint16_t>(request.api_key | request.version) < impossible || !sent.whole()) return;
+  if (desk_.conn()->lost[static_cast<std::size_t>(Side::client)]) return;
+  use();
+  std::vector<std::uint8_t> bytes;
+  for (const int shift : {24, 16, 8, 0}) bytes.push_back(static_cast<std::uint8_t>(sent.size >> shift));
+  bytes.insert(bytes.end(), sent.data.begin(), sent.data.end());
+  const Diagnosis diagnosis = diagnoser_.message({.bytes = bytes});
+  if (!diagnosis.is_explained()) return;
+  report_unframed(diagnosis, sent.first);
+  note_malformed_request();
+}
+
 void Diagnoses::diagnose_unframed(const NotAFrame& bytes) {
   const Conn& c = *desk_.conn();
-  const bool is_kafka = bytes.kafka || (bytes.first && desk_.traffic().brokers().is_kafka(c.server()));
+  const bool is_kafka =
+      bytes.kafka || (bytes.first && (desk_.traffic().brokers().is_kafka(c.server()) || only_brokers(desk_.options())));
   if (!is_kafka || c.lost[static_cast<std::size_t>(bytes.from)] || name_foreign(bytes.bytes).sure) return;
   // After a wrong size, later requests are read from the wrong place.
   if (bytes.from == Side::client && follows_malformed_request(c)) return;
@@ -322,14 +341,41 @@ void Diagnoses::diagnose_batch(std::uint64_t position, std::int32_t index, const
   if (field_ == nullptr || frame() == nullptr || !frame()->whole() || rest_is_misread_ || batch_) return;
   if (is_misread() && !is_before_mistake()) return;
   use();
+  crc_is_separate_ = false;
   batch_.emplace(diagnoser_.batch(bytes_of_batch(position, index), batch, error));
   // What follows a batch with a wrong length or header is no batch.
   batch_ends_field_ = batch == nullptr || !batch->readable || (batch->crc_checked && !batch->crc_valid);
-  if (!batch_ends_field_ && batch->magic == 2 && field_->via == Via::produce && !batch_->mistakes.empty()) {
-    const bool is_alone =
-        static_cast<std::size_t>(batch->batch_length) + detail::log_overhead == field_->records.size();
-    outcome_ = ' ' + std::string(broker_outcome(*batch, error, is_alone));
-  }
+  if (batch_ends_field_ && batch != nullptr && batch->readable && batch->magic == 2 && !batch_->is_explained())
+    diagnose_with_right_crc(*batch, index, error);
+}
+
+// The search trusts only a reading that the CRC confirms. If the CRC is wrong through a known mistake of its own, the
+// bytes are still what the encoder wrote.
+void Diagnoses::diagnose_with_right_crc(const Batch& batch, std::int32_t index, const Error& error) {
+  constexpr std::size_t largest_message = 1U << 20U;
+  diagnose::BatchBytes input = bytes_of_batch(batch.position, index);
+  if (input.message.size() > largest_message || batch.draft) return;
+  diagnose::CrcExplanation crc(input.records, log_overhead + static_cast<std::size_t>(batch.batch_length), false,
+                               batch.max_timestamp);
+  if (!crc.cause().data_is_right) return;
+  std::vector<std::uint8_t> copy(input.message.begin(), input.message.end());
+  const auto offset_of = [&input](Bytes part) { return static_cast<std::size_t>(part.data() - input.message.data()); };
+  const auto in_copy = [&](Bytes part) { return Bytes(copy).subspan(offset_of(part), part.size()); };
+  const std::uint32_t right = crc.computed();
+  const std::size_t crc_at = offset_of(input.records) + batch_format::crc.at;
+  for (std::size_t n = 0; n < sizeof right; ++n) copy[crc_at + n] = static_cast<std::uint8_t>(right >> (24 - 8 * n));
+  Batch sealed = batch;
+  sealed.crc = right;
+  sealed.crc_valid = true;
+  sealed.payload = in_copy(batch.payload);
+  if (batch.codec == Codec::none) sealed.opened = sealed.payload;
+  input.records = in_copy(input.records);
+  input.message = copy;
+  Diagnosis diagnosis = diagnoser_.batch(input, &sealed, error);
+  if (!diagnosis.is_explained()) return;
+  batch_ = std::move(diagnosis);
+  crc_is_separate_ = true;
+  batch_ends_field_ = false;
 }
 
 void Diagnoses::report_batch() {
@@ -338,7 +384,7 @@ void Diagnoses::report_batch() {
   if (!rule.empty()) rest_is_misread_ = batch_ends_field_;
   if (batch_ && !batch_->mistakes.empty() && desk_.frames().request != nullptr) note_malformed_request();
   batch_.reset();
-  outcome_.clear();
+  checksum_.clear();
   of_batch_ = {};
 }
 
@@ -363,7 +409,7 @@ Mistake Diagnoses::diagnose_checksum(std::int32_t index, const Batch& batch, std
   use();
   Diagnosis checksum = diagnoser_.checksum(bytes_of_batch(batch.position, index), batch, largest_time);
   Mistake mistake = checksum.mistakes.front();
-  if (!batch_ || !batch_->is_explained()) batch_ = std::move(checksum);
+  checksum_ = std::move(checksum.mistakes);
   return mistake;
 }
 

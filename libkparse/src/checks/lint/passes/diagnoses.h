@@ -55,6 +55,8 @@ class Diagnoses {
   void report_message();
   /// Reports a diagnosis of the current connection that has no frame.
   void report_unframed(const diagnose::Diagnosis& diagnosis, const Stamp& at);
+  /// Reports a request whose API key or version only a mistake explains. Call it before the rules have their turn.
+  void report_impossible_header(const Request& request);
   /// The rules have their turn between these two.
   void diagnose_unframed(const NotAFrame& bytes);
   void end_unframed(const NotAFrame& bytes);
@@ -111,6 +113,7 @@ class Diagnoses {
   void report(std::string_view rule, const diagnose::Diagnosis& diagnosis, Symptoms& symptoms, Place place,
               const std::string& subject);
   void report(const diagnose::Diagnosis& diagnosis, std::string_view rule, const Stamp* at);
+  void diagnose_with_right_crc(const Batch& batch, std::int32_t index, const Error& error);
   void report_batch();
   void report_batch(const diagnose::Diagnosis& diagnosis, std::string_view rule);
 
@@ -127,7 +130,8 @@ class Diagnoses {
   const Error* error_ = nullptr;
   Phase phase_ = Phase::header;
   bool searches_partial_ = false, wants_notes_ = false, used_ = false;
-  std::string outcome_;  ///< What a broker does with the current batch, with a space before it. It may be empty.
+  std::vector<Mistake> checksum_;  ///< For the finding of KP-CRC that is being worded.
+  bool crc_is_separate_ = false;   ///< The diagnosis of the current batch does not explain its wrong CRC.
   bool batch_ends_field_ = false, rest_is_misread_ = false, unframed_ = false;
 };
 

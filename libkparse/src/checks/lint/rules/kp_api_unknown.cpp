@@ -13,7 +13,7 @@ class ApiUnknown final : public Rule {
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void begin_request(const Conn& c, const Request& r) override {
-    if (r.api || !r.header_whole || r.api_key < 0 || r.version < 0) return;
+    if (r.api || !r.header_whole || r.api_key < 0 || r.version < 0 || desk_.said_here("KP-ENCODING")) return;
     const std::string what = subject(frames()).text();
     hit({.cause = what}, [&](Text& t) {
       t << "API key " << r.api_key << " v" << r.version << " from " << c.client()

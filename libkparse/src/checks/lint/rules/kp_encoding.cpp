@@ -5,6 +5,9 @@
 namespace kparse::lint::kp_encoding {
 namespace {
 
+constexpr RuleOption options[] = {
+    {"only-brokers", 0, "", "1 takes every server for a broker, whatever its port. It is the default in kparse proxy"}};
+
 class Encoding final : public Rule {
  public:
   using Rule::Rule;
@@ -23,6 +26,6 @@ KPARSE_RULE(Encoding, Needs::message, .id = "KP-ENCODING", .severity = Severity:
             .why = "A broker closes the connection, rejects the batch, or waits for bytes that never come.",
             .fix = "Compare the encoder with the layout that kparse schema shows for this version.",
             .example = "Metadata v4: the size field is little-endian instead of big-endian.",
-            .sources = "Kafka's protocol guide: Protocol Primitive Types; KIP-482");
+            .sources = "Kafka's protocol guide: Protocol Primitive Types; KIP-482", .options = options);
 
 }  // namespace kparse::lint::kp_encoding

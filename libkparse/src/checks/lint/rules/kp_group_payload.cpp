@@ -1,10 +1,24 @@
 // SPDX-License-Identifier: MIT
+#include <string>
+
 #include "checks/lint/consumers/group_payloads.h"
-#include "checks/lint/engine/strictness.h"
+#include "checks/lint/text/settings.h"
 #include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_group_payload {
 namespace {
+
+constexpr RuleOption options[] = {
+    {"strict", 0, "", "1 makes the infos errors. It is the default in kparse proxy, decode and the check functions"}};
+
+struct NullFinder : Sink {
+  void note(const Note& n) noexcept {
+    if (n.rule == Note::Rule::nullNotAllowed && node == no_node) node = n.node;
+  }
+  NodeId node = no_node;
+};
+
+int version_of(Bytes payload) noexcept { return payload.size() < 2 ? -1 : load_be<std::int16_t>(payload.data()); }
 
 class GroupPayload final : public GroupPayloadRule {
  public:
@@ -12,57 +26,140 @@ class GroupPayload final : public GroupPayloadRule {
 
   void on_group_call(const GroupCall& call) override {
     if (!call.whole || call.group_kind != GroupKind::classic) return;
+    follow_leader(call);
     if (call.kind == GroupCall::Kind::join) {
-      for (const GroupProtocol& protocol : call.protocols) check(call, Payload::subscription, protocol.metadata, false);
+      for (const GroupProtocol& protocol : call.protocols) check_sent(call, Payload::subscription, protocol.metadata);
     } else if (call.kind == GroupCall::Kind::sync) {
-      for (const GroupMember& member : call.members) check(call, Payload::assignment, member.data, false);
+      for (const GroupMember& member : call.members) check_sent(call, Payload::assignment, member.data);
     }
   }
 
-  // A member's response is all there is when the leader's connection is not in the capture.
+  // The responses also have the bytes of members whose connections are not in the capture.
   void on_group_answer(const GroupCall& call, const GroupAnswer& answer) override {
-    if (call.kind == GroupCall::Kind::sync && answer.error == 0 && reported_.find(group_key(call)) == nullptr)
-      check(call, Payload::assignment, answer.assignment, true);
-    // The leader gets every member's subscription, also of those whose connections are not in the capture.
-    if (call.kind == GroupCall::Kind::join && answer.error == 0 && senders_.find(group_key(call)) == nullptr)
-      for (const GroupMember& member : answer.members) check(call, Payload::subscription, member.data, true);
+    if (answer.error != 0 || !frames().response->frame.whole()) return;
+    if (call.kind == GroupCall::Kind::sync) check_received(call, Payload::assignment, {.data = answer.assignment});
+    if (call.kind == GroupCall::Kind::join)
+      for (const GroupMember& member : answer.members) check_received(call, Payload::subscription, member);
+  }
+
+  void on_close(const Conn& c, const Stamp& /*at*/) override {
+    if (ended_first(c, Side::client)) report_leader(c, "closes its connection");
   }
 
  private:
-  void check(const GroupCall& call, Payload payload, Bytes bytes, bool received) {
-    const ProtocolType type = protocol_type(call);
-    if (type == ProtocolType::other) return;
-    const Error error = error_in(payload, bytes);
-    if (!error) return;
-    const bool no_version = lacks_version(payload, bytes);
-    if (type == ProtocolType::unknown && !no_version) return;
-    const std::string_view what = payload == Payload::assignment ? "assignment" : "subscription";
-    if (!received) (payload == Payload::assignment ? reported_ : senders_).get(group_key(call), room_);
-    const bool ends_early = !no_version && ConsumerProtocol::only_ends_early(error);
-    hit({.group = call.group, .cause = what, .harmless = ends_early && !strictness_.judges_encoder}, [&](Text& t) {
-      // A response without its request names no group.
-      if (!call.group.empty()) t << Quoted{call.group} << ": ";
-      t << (call.group.empty() ? "The " : "the ") << what << " that " << who(conn())
-        << (received ? " receives" : " sends");
-      if (ends_early) {
-        t << " ends before " << path(error.node) << "; members that use another library may reject it.";
-        return;
-      }
-      t << " cannot be decoded: ";
-      if (no_version) {
-        t << "its two version bytes are missing.";
-      } else if (error.node == no_node) {
-        t << "it does not begin with a version.";
-      } else {
-        t << "field " << path(error.node) << " is invalid or cut short.";
-      }
-    });
+  /// Why Kafka's ConsumerProtocol cannot parse a payload.
+  struct Flaw {
+    std::string text{};         ///< Empty if it can.
+    bool is_tolerated = false;  ///< Some libraries write it, and read it.
+    int since_version = 0;      ///< A reader that knows only older versions does not get that far.
+  };
+  /// A tolerated flaw that a leader has received, until its next request shows whether it went on.
+  struct Received {
+    std::string group, message;
+    Stamp at;
+  };
+
+  static std::string_view name_of(Payload payload) {
+    return payload == Payload::assignment ? "assignment" : "subscription";
   }
 
-  const Strictness& strictness_ = desk_.shared<Strictness>();
+  Flaw flaw_in(const GroupCall& call, Payload payload, Bytes bytes) {
+    const ProtocolType type = protocol_type(call);
+    if (type == ProtocolType::other) return {};
+    const Error error = error_in(payload, bytes);
+    if (error && lacks_version(payload, bytes)) return {"cannot be decoded: its two version bytes are missing"};
+    if (type == ProtocolType::unknown) return {};
+    if (bytes.empty()) return {"is empty", true};
+    if (ConsumerProtocol::only_ends_early(error))
+      return {"ends before " + path(error.node), true, field(error.node).versions.lo};
+    if (error && error.node == no_node) return {"cannot be decoded: it does not begin with a version"};
+    if (error) return {"cannot be decoded: field " + path(error.node) + " is invalid or cut short"};
+    const Message& message = payload == Payload::assignment ? assignment_ : subscription_;
+    NullFinder null;
+    (void)walk(programs_.require(message, std::min<int>(version_of(bytes), message.versions.hi)), bytes.subspan(2),
+               null);
+    if (null.node == no_node) return {};
+    return {"has a null for " + path(null.node), true, field(null.node).versions.lo};
+  }
+
+  void check_sent(const GroupCall& call, Payload payload, Bytes bytes) {
+    const Flaw flaw = flaw_in(call, payload, bytes);
+    if (flaw.text.empty()) return;
+    senders(payload).get(group_key(call), room_);
+    report(call.group, payload, is_harmless(flaw), sentence(call, payload, {}, "sends", flaw));
+  }
+
+  void check_received(const GroupCall& call, Payload payload, const GroupMember& from) {
+    const Flaw flaw = flaw_in(call, payload, from.data);
+    if (flaw.text.empty()) return;
+    const bool sender_seen = senders(payload).find(group_key(call)) != nullptr;
+    if (sender_seen && !is_harmless(flaw)) return;
+    const bool java_fails = is_java_that_fails(call, flaw);
+    // The coordinator itself gives an empty assignment to a member that the leader has left out.
+    if (payload == Payload::assignment && from.data.empty() && !java_fails) return;
+    const std::string message = sentence(call, payload, from.member, "receives", flaw);
+    if (java_fails && flaw.is_tolerated)
+      return report(call.group, payload, false, message, " The receiver is Java's consumer, which fails on it.");
+    if (!sender_seen) report(call.group, payload, is_harmless(flaw), message);
+    if (payload == Payload::subscription && is_harmless(flaw) && writes_sound_subscriptions(call))
+      leaders_[conn()] = {std::string(call.group), message, frames().response->frame.first};
+  }
+
+  /// Java names itself since Kafka 2.4, which reads version 1. It writes the newest version that it reads.
+  bool is_java_that_fails(const GroupCall& call, const Flaw& flaw) const {
+    if (library_of(conn().software, {}) != Library::java) return false;
+    return flaw.since_version <= std::max(1, call.protocols.empty() ? 0 : version_of(call.protocols.front().metadata));
+  }
+
+  bool writes_sound_subscriptions(const GroupCall& call) {
+    return call.whole && !call.protocols.empty() &&
+           flaw_in(call, Payload::subscription, call.protocols.front().metadata).text.empty();
+  }
+
+  void follow_leader(const GroupCall& call) {
+    const Received* const received = leaders_.find(conn());
+    if (received == nullptr || received->group != call.group || call.kind == GroupCall::Kind::heartbeat) return;
+    if (call.kind == GroupCall::Kind::leave) report_leader(conn(), "leaves the group");
+    leaders_.erase(conn());
+  }
+
+  void report_leader(const Conn& c, std::string_view deed) {
+    const Received* const received = leaders_.find(c);
+    if (received == nullptr || c.lost[0] || c.lost[1]) return;
+    hit({.group = received->group, .api = "JoinGroup", .cause = name_of(Payload::subscription), .at = &received->at},
+        [&](Text& t) {
+          t << received->message << " This leader writes valid ones, and " << deed << " without sending SyncGroup.";
+        });
+  }
+
+  [[nodiscard]] bool is_harmless(const Flaw& flaw) const noexcept { return flaw.is_tolerated && option(0) == 0; }
+
+  std::string sentence(const GroupCall& call, Payload payload, std::string_view member, std::string_view verb,
+                       const Flaw& flaw) const {
+    Text t;
+    // A response without its request names no group.
+    if (!call.group.empty()) t << Quoted{call.group} << ": ";
+    t << (call.group.empty() ? "The " : "the ") << name_of(payload);
+    if (!member.empty()) t << " of member " << Quoted{member};
+    t << " that " << who(conn()) << " " << verb << " " << flaw.text << ".";
+    if (flaw.is_tolerated && verb == "sends") t << " Java's consumer cannot parse that.";
+    return std::move(t).take();
+  }
+
+  void report(std::string_view group, Payload payload, bool harmless, std::string_view message,
+              std::string_view more = {}) {
+    hit({.group = group, .cause = name_of(payload), .harmless = harmless}, [&](Text& t) { t << message << more; });
+  }
+
+  /// The groups in which a member was seen to send such a payload.
+  Bounded<std::string, bool>& senders(Payload payload) { return senders_[payload == Payload::assignment ? 1 : 0]; }
+
+  const Message& subscription_ = *find_message("ConsumerProtocolSubscription");
+  const Message& assignment_ = *find_message("ConsumerProtocolAssignment");
+  ProgramSet programs_{Interest::everything()};
   ExpiringRoom room_{*this, "groups"};
-  Bounded<std::string, bool> reported_;  ///< Groups whose leader was seen to send such an assignment.
-  Bounded<std::string, bool> senders_;   ///< Groups of which a member was seen to send such a subscription.
+  Bounded<std::string, bool> senders_[2];
+  PerConnection<Received> leaders_{model()};
 };
 
 }  // namespace
@@ -71,16 +168,15 @@ KPARSE_RULE(
     GroupPayload, WithContent{Needs::message}, .id = "KP-GROUP-PAYLOAD", .severity = Severity::error,
     .scope = RuleScope::group,
     .condition =
-        "In a classic group with protocol type \"consumer\", a subscription in a JoinGroup request or response, or an "
-        "assignment in SyncGroup, does not decode as a version followed by Kafka's consumer protocol. Empty bytes are "
-        "accepted. If the protocol "
-        "type was not captured, only missing version bytes are reported. A message that lacks only fields after its "
-        "topics "
-        "or partitions is info, except in kparse decode and the check functions.",
-    .why = "The broker passes these bytes on unchecked. Members that use another library fail or consume nothing.",
+        "In a classic group with protocol type \"consumer\", a subscription in JoinGroup or an assignment in SyncGroup "
+        "does not decode as a version followed by Kafka's consumer protocol. If the protocol type was not captured, "
+        "only missing version bytes are reported. Some libraries write and read payloads that are empty, have a "
+        "forbidden null, or lack fields after their topics or partitions. Those are info, unless they reach Java's "
+        "consumer, or a leader that writes valid ones and then leaves without SyncGroup.",
+    .why = "The broker passes these bytes on unchecked. Java's consumer stops with an exception when it gets them.",
     .fix = "Fix or update the library that wrote the bytes. The group leader writes all assignments.",
     .example =
         "g: the assignment that 10.0.0.1:50000 (\"t1\") sends cannot be decoded: its two version bytes are missing.",
-    .sources = "ConsumerProtocol");
+    .sources = "ConsumerProtocol", .options = options);
 
 }  // namespace kparse::lint::kp_group_payload

@@ -12,6 +12,7 @@ class VersionUnknown final : public Rule {
 
   void begin_request(const Conn&, const Request& r) override {
     if (!r.api || r.known || !r.api->request || r.version <= r.api->request->versions.hi) return;
+    if (desk_.said_here("KP-ENCODING")) return;
     const std::string what = subject(frames()).text();
     hit({.cause = what}, [&](Text& t) {
       t << what << " is newer than kparse supports (up to v" << r.api->request->versions.hi
