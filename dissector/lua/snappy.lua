@@ -39,6 +39,8 @@ function snappy.each_block(data, visit, visit_header)
     if at + (is_header and XERIAL_HEADER_SIZE or 4) > #data then bytes.fail_early() end
     if is_header then
       if visit_header then visit_header(at) end
+      -- snappy-java accepts any version only in the first header.
+      if at > 0 and bytes.int32(data, at + 8) < 1 then fail("A later xerial header has a version below 1") end
       at = at + XERIAL_HEADER_SIZE
     else
       local size = bytes.int32(data, at)

@@ -164,6 +164,14 @@ class Records(LuaCase):
             self.shark.packets(self.send(produce(1, batch(2, payload))), expected, "-Y", "kparse"), [expected]
         )
 
+    def test_a_later_xerial_header_needs_version_1(self):
+        record = record_of(b"value")
+        block = bytes([len(record), 4 * len(record) - 4]) + record
+        for versions, is_read in ((0, 1), True), ((1, 0), False):
+            payload = b"".join(b"\x82SNAPPY\0" + struct.pack(">iii", v, 1, len(block)) + block for v in versions)
+            values = self.shark.values(self.send(produce(1, batch(2, payload, 2))), "kparse.record.value.text")
+            self.assertEqual(values == ["value"] * 2, is_read, versions)
+
     def test_statistics(self):
         batches = [{"records": [{"headers": [["a", "1"], ["a", "2"], ["\x1b[2J\n", ""]]}, {}]}]
         capture = self.crafted(traffic.produce(batches), traffic.fetch(batches * 2))

@@ -64,6 +64,8 @@ TEST(Snappy, BadFramesKeepTheBlocksBefore) {
                {"00000008 051068656c6c6f00", Code::corrupt},       // bytes left in the block
                {"00000005 ffffffff0f", Code::corrupt},             // claims 4 GB
                {"82534e4150505900 00000001 0000", Code::corrupt},  // half a header
+               {"82534e4150505900 00000001 00000001", Code::none},
+               {"82534e4150505900 00000000 00000001", Code::corrupt},  // snappy-java needs version 1 in a later header
                {"82534e4141414141 00000001 00000001", Code::corrupt}};
   for (const auto& c : cases) {
     Blob in = xerial({"before"});

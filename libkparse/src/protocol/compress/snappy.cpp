@@ -31,6 +31,8 @@ Error read_framed(Bytes in, Output& out) noexcept {
   std::size_t at = header_size;
   while (in.size() - at >= 4) {  // one to three bytes at the end are ignored, as in snappy-java
     if (starts_xerial(in.subspan(at))) {
+      // snappy-java accepts any version in the first header, but not in a later one (SnappyInputStream.isValidHeader).
+      if (load_be<std::int32_t>(in.data() + at + sizeof magic) < 1) return corrupt(at + sizeof magic);
       at += header_size;
       continue;
     }
