@@ -16,5 +16,5 @@ hit:
         - {request: "Fetch", version: 11, body: {replicaId: -1, maxWaitMs: 500, topics: [{topic: "o", partitions: [{fetchOffset: 5, partitionMaxBytes: 1000000}]}], sessionId: 0, sessionEpoch: -1, isolationLevel: 1}, pause: "200ms", answer: {responses: [{topic: "o", partitions: [{records: "", errorCode: 6}]}], sessionId: 0}}
         - {request: "Fetch", version: 11, body: {replicaId: -1, maxWaitMs: 500, topics: [{topic: "o", partitions: [{fetchOffset: 5, partitionMaxBytes: 1000000}]}], sessionId: 0, sessionEpoch: -1, isolationLevel: 1}, pause: "200ms", answer: {responses: [{topic: "o", partitions: [{records: "", errorCode: 6}]}], sessionId: 0}}
         - {request: "Fetch", version: 11, body: {replicaId: -1, maxWaitMs: 500, topics: [{topic: "o", partitions: [{fetchOffset: 5, partitionMaxBytes: 1000000}]}], sessionId: 0, sessionEpoch: -1, isolationLevel: 1}, pause: "200ms", answer: {responses: [{topic: "o", partitions: [{records: "", errorCode: 6}]}], sessionId: 0}}
-message: "10.0.0.1:50001 (\"t1\") keeps sending requests to 10.0.0.3:9092 for o-0, although the leader is broker 2."
+message: "10.0.0.1:50001 (\"t1\") keeps sending requests to 10.0.0.3:9092 for o-0, although it was told that the leader is broker 2."
 count: 4

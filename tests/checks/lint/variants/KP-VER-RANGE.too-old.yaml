@@ -5,4 +5,4 @@ hit:
     - {request: Metadata, version: 1, answer: {}}
 message: >-
   Metadata v1 was sent to 10.0.0.9:9092, which advertised only v4 to v12. Use a higher version: update the client, or
-  raise its protocol version setting.
+  raise its protocol version setting. The broker responded without an error.

@@ -16,6 +16,7 @@ inline constexpr RuleOption big_request_options[] = {
 struct BigRequest {
   model::SentRequest asked;
   bool refused = false;   ///< the server ended the connection without an answer
+  bool answered = false;
 };
 
 class BigRequestRule : public Rule {
@@ -68,7 +69,7 @@ class BigRequestRule : public Rule {
     attend(c, Next::response);
     std::erase_if(*open, [&](const model::SentRequest& a) {
       if (a.serial != r.serial) return false;
-      judge(c, {a, false});
+      judge(c, {.asked = a, .answered = true});
       return true;
     });
   }

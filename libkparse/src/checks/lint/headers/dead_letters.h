@@ -10,8 +10,8 @@ namespace kparse::lint {
 
 [[nodiscard]] inline bool is_dead_letter_header(std::string_view name) noexcept {
   for (const std::string_view family :
-       {"kafka_dlt-", "kafka_original-", "dead-letter-", "x-original-", "retry_topic-", "__streams.errors.",
-        "__dlq.errors."})
+       {"kafka_dlt-", "kafka_original-", "dead-letter-", "retry_topic-", "__streams.errors.", "__dlq.errors.",
+        "x-original-topic", "x-original-partition", "x-original-offset", "x-original-timestamp"})
     if (name.starts_with(family)) return true;
   return false;
 }

@@ -31,7 +31,7 @@ class Acks0 final : public Rule {
       const std::string name = topic(usage.topic->ref());
       hit({.topic = name, .api = "Produce", .witness = &first, .count = p.requests}, [&](Text& t) {
         t << who(first) << " produces to " << Quoted{name, 249} << " with acks=0 (" << p.requests
-          << (p.requests == 1 ? " request" : " requests") << "): the broker sends no responses.";
+          << (p.requests == 1 ? " request" : " requests") << "), which asks for no response.";
       });
     });
   }
@@ -53,8 +53,8 @@ KPARSE_RULE(Acks0, Needs::message, .id = "KP-ACKS0", .severity = Severity::info,
             .why = "The broker sends no response at all, so missing responses are expected and lost records go "
                    "unnoticed.",
             .fix = "Use acks=1 or acks=all if losing records matters.",
-            .example = "10.0.0.1:50000 (\"craft\") produces to orders with acks=0 (1 request): the broker sends no "
-                       "responses.",
+            .example = "10.0.0.1:50000 (\"craft\") produces to orders with acks=0 (1 request), which asks for "
+                       "no response.",
             .sources = "kafka-go#176; shotover#1188", .healthy = true);
 
 }  // namespace kparse::lint::kp_acks0

@@ -31,7 +31,7 @@ class Advertised final : public Rule {
     if (r->api_key != api_key::find_coordinator && fault != AddressFault::wildcard) check_shared(c, *r, b, std::move(where));
     if (fault == AddressFault::wildcard) say(c, r->frame.first, b, "clients cannot connect to that address");
     if (fault == AddressFault::own_host)
-      say(c, r->frame.first, b, "that is the client's own host, but the broker is at " + std::string(without_port(c.server())));
+      say(c, r->frame.first, b, "that is the client's own host, but the response came from another one");
   }
 
   void on_finish(const Stamp&) override {
@@ -45,10 +45,10 @@ class Advertised final : public Rule {
 
  private:
   static void describe(Text& out, const model::BadAddress& bad) {
-    out << bad.given.server << " advertises " << Quoted{bad.listing->key, 263} << " in "
+    out << bad.given.server << " advertises " << Quoted{bad.listing->key, 263} << " for broker " << bad.broker << " in "
         << (model::is_hint(bad.api_key) ? "the leader hint of " : "") << api_text(find_api(bad.api_key), bad.api_key) << ": ";
     if (bad.fault == AddressFault::other_listed) {
-      out << "Metadata gives " << Quoted{bad.listed_as, 263} << " for broker " << bad.broker << ".";
+      out << "Metadata gives " << Quoted{bad.listed_as, 263} << " for it.";
     } else {
       out << model::text_of(bad.reach)
           << (bad.reach == Reach::untried ? ", while the client keeps asking for it and does no work." : ", and none succeeds.");
@@ -72,14 +72,15 @@ class Advertised final : public Rule {
     hit({.cause = "shared " + other->first, .conn = &c, .at = &r.frame.first, .any_client = true, .stable_cause = "shared address"},
         [&, id = other->second](Text& t) {
           t << c.server() << " advertises brokers " << id << " and " << b.id << " at the same address, "
-            << Quoted{b.host, 255} << ":" << b.port << ", so requests for one of them reach the other.";
+            << Quoted{b.host, 255} << ":" << b.port << ".";
         });
   }
 
   void say(const Conn& c, const Stamp& at, const BrokerSeen& b, const std::string& why) {
     const std::string where = endpoint(b.host, b.port);
     hit({.cause = where, .conn = &c, .at = &at, .any_client = true, .stable_cause = b.host}, [&](Text& t) {
-      t << c.server() << " advertises " << Quoted{b.host.empty() ? "\"\"" + where : where, 263} << ": " << why << ".";
+      t << c.server() << " advertises " << Quoted{b.host.empty() ? "\"\"" + where : where, 263}
+        << " for broker " << b.id << ": " << why << ".";
     });
   }
 
@@ -104,8 +105,8 @@ KPARSE_RULE(Advertised, Needs::message, .id = "KP-ADVERTISED", .severity = Sever
             .fix =
                 "Give each broker its own reachable address in advertised.listeners. If it has one, check that it "
                 "runs.",
-            .example = "10.0.0.9:9092 advertises localhost:9092: that is the client's own host, but the broker is at "
-                       "10.0.0.9.",
+            .example = "10.0.0.9:9092 advertises localhost:9092 for broker 1: that is the client's own host, but the "
+                       "response came from another one.",
             .sources = "kafkajs#769; kafka-ui#2021");
 
 }  // namespace kparse::lint::kp_advertised

@@ -38,11 +38,11 @@ class Fallback final : public Rule {
     const std::string cause = std::string(c.server()) + ' ' + std::to_string(r->version);
     hit({.api = "ApiVersions", .cause = cause, .conn = &c, .at = &r->at,
          .stable_cause = 'v' + std::to_string(r->version)}, [&](Text& t) {
-      t << c.server() << " does not support ApiVersions v" << r->version << "; the client ";
+      t << c.server() << " does not support ApiVersions v" << r->version << "; ";
       if (retry >= 0) {
-        t << "fell back to v" << retry << ".";
+        t << (retry < r->version ? "the client fell back to v" : "the client asked again with v") << retry << ".";
       } else {
-        t << "did not retry.";
+        t << "no retry was captured on this connection.";
       }
     });
     refused_.erase(c);

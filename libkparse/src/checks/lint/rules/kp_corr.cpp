@@ -35,7 +35,7 @@ class Corr final : public OutOfTurnRule {
       } else {
         t << c.outstanding.front().correlation_id;
       }
-      t << ": no request had this id.";
+      t << ": no pending request has this id.";
     });
   }
 

@@ -23,7 +23,7 @@ class Orphan final : public Rule {
       hit({.cause = cause, .at = &n->first, .count = n->responses, .stable_cause = ""}, [&](Text& t) {
         t << n->responses << (n->responses == 1 ? " response" : " responses") << " between " << c.client() << " and "
           << c.server()
-          << (n->responses == 1 ? " has" : " have") << " no request in the capture.";
+          << (n->responses == 1 ? " has" : " have") << " no matching request in the capture.";
       });
     }
   }
@@ -39,11 +39,11 @@ class Orphan final : public Rule {
 }  // namespace
 
 KPARSE_RULE(Orphan, Needs::traffic, .id = "KP-CORR-ORPHAN", .severity = Severity::info, .scope = RuleScope::connection,
-            .condition = "Responses have no matching request, because the capture started later or lost packets. "
+            .condition = "Responses have no matching request, as when the capture started later or lost packets. "
                          "Reported once for each connection, with a count.",
             .why = "Without the request the API is unknown, so the response body cannot be decoded.",
             .fix = "Start the capture before the clients connect.",
-            .example = "2 responses between 10.0.0.1:50000 and 10.0.0.9:9092 have no request in the capture.",
+            .example = "2 responses between 10.0.0.1:50000 and 10.0.0.9:9092 have no matching request in the capture.",
             .sources = "Kafka's response header has no API key", .healthy = true, .instead = instead);
 
 }  // namespace kparse::lint::kp_corr_orphan

@@ -62,7 +62,7 @@ class FetchTooSmall final : public Rule {
 
   void say(const Conn& c, const Small& s) {
     hit({.topic = s.topic, .partition = s.partition, .api = "Fetch", .conn = &c, .at = &s.at}, [&](Text& t) {
-      t << Partition{s.topic, s.partition} << ": the record at offset " << s.offset << " needs " << s.need
+      t << Partition{s.topic, s.partition} << ": the batch at offset " << s.offset << " needs " << s.need
         << " bytes, but the fetch allows only " << s.max_bytes
         << (s.must_be_whole ? "; since Fetch v3, the server must send it whole anyway." : ".");
     });
@@ -84,11 +84,11 @@ KPARSE_RULE(FetchTooSmall, Needs::exchange,
                 "the request's limit for that partition. The consumer then repeats the fetch with the same offset and "
                 "limit, or stops fetching. Padding in down-converted responses does not count, nor, from version 3 "
                 "on, data that follows another partition's records.",
-            .why = "With old Fetch versions, the consumer can never get past this record.",
+            .why = "With that limit and an old Fetch version, the consumer cannot get past this batch.",
             .fix =
                 "Raise max.partition.fetch.bytes to at least the size in the finding. From Fetch v3 on, that only "
                 "works around a fault of the broker or proxy.",
-            .example = "orders-0: the record at offset 5 needs 83 bytes, but the fetch allows only 60; since Fetch v3, "
+            .example = "orders-0: the batch at offset 5 needs 83 bytes, but the fetch allows only 60; since Fetch v3, "
                        "the server must send it whole anyway.",
             .sources = "ruby-kafka#429; pykafka#102; KAFKA-2515; KIP-74");
 

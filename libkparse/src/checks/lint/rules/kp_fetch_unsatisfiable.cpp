@@ -27,7 +27,7 @@ KPARSE_RULE(FetchUnsatisfiable, Needs::message, .id = "KP-FETCH-UNSATISFIABLE", 
                 "A Fetch request for at least one partition has a min_bytes above the sum of the partition limits in "
                 "the request or its fetch session. A min_bytes above max_bytes counts as max_bytes, as it does in the "
                 "broker.",
-            .why = "The minimum can never be reached, so every fetch waits for the full max_wait.",
+            .why = "Unless a single batch exceeds the limits, every fetch waits for the full max_wait.",
             .fix = "Set fetch.min.bytes below max.partition.fetch.bytes.",
             .example = "Fetch from 10.0.0.1:50000 (\"t1\") waits for at least 4987 bytes but allows only 4096.",
             .sources = "kafka-python#73; KafkaApis");

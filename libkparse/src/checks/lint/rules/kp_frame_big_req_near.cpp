@@ -14,7 +14,8 @@ class Near final : public BigRequestRule {
     if (b.refused) return;
     hit({.api = b.asked.api ? b.asked.api->name : std::string_view{}, .conn = &c, .at = &b.asked.first}, [&](Text& t) {
       t << "The " << api_text(b.asked.api, b.asked.api_key) << " request of " << b.asked.size
-        << " bytes is larger than the default socket.request.max.bytes (" << Decimal{option(0), 0} << ").";
+        << " bytes is larger than the assumed socket.request.max.bytes (" << Decimal{option(0), 0} << ")"
+        << (b.answered ? ", but the server responded." : ".");
     });
   }
 };
@@ -27,7 +28,8 @@ KPARSE_RULE(Near, Needs::exchange, .id = "KP-FRAME-BIG-REQ-NEAR", .severity = Se
                          "open.",
             .why = "A broker with the default limit closes the connection on such a request.",
             .fix = "Keep requests below 100 MiB unless every broker's limit is raised.",
-            .example = "The Metadata request of 20 bytes is larger than the default socket.request.max.bytes (19).",
+            .example = "The Metadata request of 20 bytes is larger than the assumed socket.request.max.bytes (19), but "
+                       "the server responded.",
             .sources = "metersphere#33006", .options = big_request_options, .instead = instead);
 
 }  // namespace kparse::lint::kp_frame_big_req_near

@@ -42,7 +42,7 @@ class HdrDlt final : public MarkedTopics<FirstLetter> {
 
 KPARSE_RULE(HdrDlt, Needs::message, .id = "KP-HDR-DLT", .severity = Severity::info, .scope = RuleScope::topic,
             .condition =
-                "Records have kafka_dlt-*, kafka_original-*, dead-letter-*, x-original-*, "
+                "Records have kafka_dlt-*, kafka_original-*, dead-letter-*, x-original-topic and its like, "
                 "retry_topic-*, __streams.errors.* or __dlq.errors.* headers. Counted by topic.",
             .why = "These headers show where the failed records came from.",
             .fix = "See the exception headers of these records.",

@@ -37,7 +37,8 @@ class HdrDltBig final : public ContentRule {
     found_in_records(r, [&](Text& t, const Partition& at) {
       t << Quoted{at.topic} << ": a record carries ";
       if (big) {
-        t << bytes << " bytes of stack traces (" << traces << " copies).";
+        t << bytes << " bytes of stack traces in " << Counted{static_cast<std::uint64_t>(traces), "header", "headers"}
+          << ".";
       } else {
         t << "header \"" << Quoted{name} << "\" " << times << " times.";
       }
@@ -79,9 +80,9 @@ KPARSE_RULE(HdrDltBig, Needs::message, .id = "KP-HDR-DLT-BIG", .severity = Sever
             .condition =
                 "The stack traces in a record's dead-letter headers take more than dlt-bytes, or one dead-letter "
                 "header occurs more than dlt-repeats times in a record.",
-            .why = "Each retry adds another copy, until the record is too large.",
+            .why = "If each retry adds more, the record ends up too large.",
             .fix = "Keep only the last exception, and strip stack traces.",
-            .example = "orders-dlt: a record carries 20500 bytes of stack traces (5 copies).",
+            .example = "orders-dlt: a record carries 20500 bytes of stack traces in 5 headers.",
             .sources = "spring-kafka#1996", .options = options);
 
 }  // namespace kparse::lint::kp_hdr_dlt_big

@@ -23,10 +23,11 @@ class HdrTraceBad final : public ContentRule {
     malformed_ = differs || !valid_traceparent(h.header.value);
     if (!malformed_ || headers_++ > 0) return;
     found_in_records(r, [&](Text& t, const Partition& at) {
-      const std::string_view fault = differs ? "the record has a second one with a different value" : fault_of(value);
-      t << who(conn())
-        << (produced(r) ? " writes a malformed traceparent to " : " reads a malformed traceparent from ")
-        << Quoted{at.topic} << Content{": \"", value, "\""} << " (" << fault << ").";
+      t << who(conn()) << (produced(r) ? " writes " : " reads ")
+        << (differs ? "a record with two different traceparent headers" : "a malformed traceparent")
+        << (produced(r) ? " to " : " from ") << Quoted{at.topic};
+      if (!differs) t << Content{": \"", value, "\""} << " (" << fault_of(value) << ")";
+      t << ".";
     });
   }
   void end_record(const RecordsSeen&, const Batch&, const Record&) override { seen_ = false; }
@@ -76,8 +77,9 @@ KPARSE_RULE(HdrTraceBad, WithContent{Needs::message},
                 "A traceparent header is not four dash-separated groups of 2, 32, 16 and 2 lower-case hex digits (55 "
                 "characters in version 00), has an all-zero id, is in JSON quotes, or occurs twice in a record with "
                 "different values. Reported once for each client and topic.",
-            .why = "Tracers discard the header, so the trace breaks here.",
-            .fix = "Write the header as plain ASCII in the W3C Trace Context format.",
+            .why = "Tracers discard a malformed header, so the trace breaks here. Of two headers, they may "
+                   "use either: OpenTelemetry's Java instrumentation takes the last.",
+            .fix = "Write the header once, as plain ASCII in the W3C Trace Context format.",
             .example =
                 "10.0.0.2:50000 (\"billing\") writes a malformed traceparent to orders: "
                 "\"00-00000000000000000000000000000000-2222222222222222-01\" (the trace id is zero).",

@@ -53,8 +53,7 @@ class HdrTraceLost final : public BatchRule {
                 << topic << ".";
             } else {
               t << client << " writes " << Records{static_cast<std::int64_t>(c.copies)} << " to " << topic
-                << (c.copies == 1 ? " without the trace headers that it had when it was consumed."
-                                  : " without the trace headers that they had when they were consumed.");
+                << " without trace headers, after its host fetched the same key and value with them.";
             }
           },
           some ? c.without.count : c.copies);
@@ -74,12 +73,12 @@ class HdrTraceLost final : public BatchRule {
     }
   };
 
-  /// Of the client's host, key, and the beginning of the value.
+  /// Of the client's host, the key and the value.
   [[nodiscard]] std::size_t hash(const Record& r) const noexcept {
     constexpr std::hash<std::string_view> of;
     std::size_t h = of(conn().client_host()) * 31 + r.value.size();
     h = h * 1'000'003 + of(text(r.key));
-    return h * 1'000'003 + of(text(r.value).substr(0, 256));
+    return h * 1'000'003 + of(text(r.value));
   }
   std::uint64_t copies(const BatchFacts& f) const {
     const std::uint8_t* at = f.batch.opened.data();
@@ -116,7 +115,7 @@ KPARSE_RULE(HdrTraceLost, WithContent{Needs::traffic},
             .scope = RuleScope::topic,
             .condition =
                 "A client writes at least 10 records to a topic, and only some have a trace header; or it writes a "
-                "record without a trace header after consuming the same key and value with one.",
+                "record without a trace header after its host fetched the same key and value with one.",
             .why = "Traces break on some code paths of this client.",
             .fix = "Instrument the remaining code paths, and copy headers when forwarding records.",
             .example = "10.0.0.2:50000 (\"billing\") writes trace headers in only 40 % of its records to orders.",

@@ -38,7 +38,8 @@ class HotPartition final : public BatchRule {
           n,
           [&](Text& t, const Quoted& name) {
             t << name << "-" << hottest << " receives " << Decimal{factor}
-              << " times as many bytes as the median partition.";
+              << " times as many bytes as the median of the "
+              << sizes.size() << " partitions that were written to.";
           },
           1);
     });
@@ -70,7 +71,8 @@ KPARSE_RULE(HotPartition, Needs::traffic, .id = "KP-HOT-PARTITION", .severity = 
                 "than hot-factor times the median. A batch counts once, when it is acknowledged or sent with acks=0.",
             .why = "One broker and one consumer carry most of the load.",
             .fix = "Choose keys that spread evenly across the partitions.",
-            .example = "orders-0 receives 6.5 times as many bytes as the median partition.",
+            .example = "orders-0 receives 6.5 times as many bytes as the median of the 3 partitions that were "
+                       "written to.",
             .sources = "BuiltInPartitioner",
             .healthy = true, .options = options);
 

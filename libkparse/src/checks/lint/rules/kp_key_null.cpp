@@ -25,7 +25,7 @@ class KeyNull final : public BatchRule {
       found_of_pair(
           n, k.without.first,
           [&](Text& t, const Who& client, const Quoted& topic) {
-            t << topic << ": " << client << " wrote " << Counted{k.without.count, "record", "records"}
+            t << topic << ": " << client << " sent " << Counted{k.without.count, "record", "records"}
               << " without a key, " << (compacted ? "and the topic is compacted." : "while others have one.");
           },
           k.without.count);
@@ -54,7 +54,7 @@ KPARSE_RULE(KeyNull, Needs::message, .id = "KP-KEY-NULL", .severity = Severity::
                 "Records without a key are spread across partitions, so their order is lost. A compacted topic "
                 "rejects them with INVALID_RECORD (87).",
             .fix = "Set a key where order or compaction matters.",
-            .example = "orders: 10.0.0.2:50000 (\"billing\") wrote 3 records without a key, while others have one.",
+            .example = "orders: 10.0.0.2:50000 (\"billing\") sent 3 records without a key, while others have one.",
             .sources = "LogValidator", .healthy = true);
 
 }  // namespace kparse::lint::kp_key_null

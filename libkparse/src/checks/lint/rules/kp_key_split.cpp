@@ -149,7 +149,7 @@ class KeySplit final : public BatchRule {
           t << Quoted{name, 249} << ": " << Counted{state.split_keys, "key was", "keys were"}
             << " sent to more than one partition";
           if (resized) {
-            t << ", because the partition count changed from " << before.count << " to " << now.count << ".";
+            t << ", and the partition count changed from " << before.count << " to " << now.count << ".";
             return;
           }
           const bool one_producer = state.producers[0] == state.producers[1];

@@ -33,7 +33,7 @@ class NoApiVersions final : public Rule {
     clients_.each([&](const Usage&, const Client& k) {
       if (k.asked || k.connections == 0) return;
       hit({.witness = k.first.get(), .count = k.connections},
-          [&](Text& t) { t << who(*k.first) << " never sends ApiVersions."; });
+          [&](Text& t) { t << who(*k.first) << " sent no ApiVersions request in this capture."; });
     });
   }
 
@@ -56,7 +56,7 @@ KPARSE_RULE(NoApiVersions, Needs::traffic, .id = "KP-NOAPIV", .severity = Severi
                    "removed. Additional connections without ApiVersions (kafkajs, kafka-go) are normal and are not "
                    "reported.",
             .fix = "Update the client, or turn version negotiation on.",
-            .example = "10.0.0.1:50000 (\"legacy-agent\") never sends ApiVersions.",
+            .example = "10.0.0.1:50000 (\"legacy-agent\") sent no ApiVersions request in this capture.",
             .sources = "KIP-35; kafka#18291", .healthy = true);
 
 }  // namespace kparse::lint::kp_noapiv

@@ -59,7 +59,7 @@ class NotLeaderLoop final : public Rule {
           if (same_leader) {
             t << " with an old leader epoch, although epoch " << told->epoch << " has begun.";
           } else {
-            t << ", although the leader is broker " << told->leader << ".";
+            t << ", although it was told that the leader is broker " << told->leader << ".";
           }
           t << messages_.quote(e);
         });
@@ -113,8 +113,8 @@ KPARSE_RULE(NotLeaderLoop, Needs::traffic, .id = "KP-NOTLEADER-LOOP", .severity 
             .why = "The client is not using the new metadata that it received.",
             .fix = "Fix or update the client: it must use the leader and epoch from its latest metadata. A restart "
                    "may help meanwhile.",
-            .example = "10.0.0.1:50000 (\"t1\") keeps sending requests to 10.0.0.2:9092 for orders-0, although the "
-                       "leader is broker 2.",
+            .example = "10.0.0.1:50000 (\"t1\") keeps sending requests to 10.0.0.2:9092 for orders-0, "
+                       "although it was told that the leader is broker 2.",
             .sources = "KIP-320; KIP-951", .options = options);
 
 }  // namespace kparse::lint::kp_notleader_loop

@@ -13,7 +13,7 @@ class NullEmpty final : public EmptyValues {
       found_of_pair(
           n, tally.first,
           [&](Text& t, const Who& client, const Quoted& topic) {
-            t << client << " wrote " << Counted{tally.count, "empty value", "empty values"}
+            t << client << " sent " << Counted{tally.count, "empty value", "empty values"}
               << " (length 0, not null) to " << topic << ".";
           },
           tally.count);
@@ -29,7 +29,7 @@ KPARSE_RULE(NullEmpty, Needs::message, .id = "KP-NULL-EMPTY", .severity = Severi
                 "and topic. Topics known to be compacted are reported as KP-NULL-EMPTY-COMPACTED.",
             .why = "An empty value is not a tombstone: a compacted topic keeps the key.",
             .fix = "To delete a key, send a null value (length -1).",
-            .example = "10.0.0.2:50000 (\"billing\") wrote 1 empty value (length 0, not null) to orders.",
+            .example = "10.0.0.2:50000 (\"billing\") sent 1 empty value (length 0, not null) to orders.",
             .sources = "platformatic#217", .healthy = true);
 
 }  // namespace kparse::lint::kp_null_empty

@@ -13,7 +13,7 @@ class NullEmptyCompacted final : public EmptyValues {
       found_of_pair(
           n, tally.first,
           [&](Text& t, const Who& client, const Quoted& topic) {
-            t << client << " wrote " << Counted{tally.count, "empty value", "empty values"} << " to " << topic
+            t << client << " sent " << Counted{tally.count, "empty value", "empty values"} << " to " << topic
               << ", which is compacted: an empty value does not delete its key.";
           },
           tally.count);
@@ -33,7 +33,7 @@ KPARSE_RULE(NullEmptyCompacted, Needs::message, .id = "KP-NULL-EMPTY-COMPACTED",
                 "removed.",
             .fix = "Send a null value (length -1).",
             .example =
-                "10.0.0.2:50000 (\"billing\") wrote 1 empty value to orders, which is compacted: an empty value does "
+                "10.0.0.2:50000 (\"billing\") sent 1 empty value to orders, which is compacted: an empty value does "
                 "not delete its key.",
             .sources = "platformatic#217");
 

@@ -31,7 +31,7 @@ KPARSE_RULE(
         "At least session-churn-min consecutive Fetch requests on one connection have session id 0 and epoch 0, and "
         "each gets a different nonzero session id. Epoch -1 requests no session, and session id 0 in the response "
         "means that the broker's cache is full.",
-    .why = "This evicts other clients' sessions from the broker's cache.",
+    .why = "This can evict other clients' sessions from the broker's cache.",
     .fix = "Use the session id from the response, or send epoch -1.",
     .example = "10.0.0.1:50000 (\"t1\") opens a new fetch session with every Fetch (3 in a row).",
     .sources = "sarama#1644; KAFKA-9137; KIP-227", .options = options);

@@ -36,7 +36,7 @@ class SessionErr final : public ChangeRule<model::FetchSessionChanged> {
       } else {
         t << ": the share session";
       }
-      t << " is no longer valid (" << a->name << ")." << messages_.quote({code, no_node, {}, -1, {}}) << " "
+      t << " was refused (" << a->name << ")." << messages_.quote({code, no_node, {}, -1, {}}) << " "
         << a->advice;
     });
   }
@@ -53,10 +53,10 @@ KPARSE_RULE(SessionErr, Needs::exchange, .id = "KP-SESSION-ERR", .severity = Sev
                 "INVALID_FETCH_SESSION_EPOCH (71), INCONSISTENT_TOPIC_ID (103) or FETCH_SESSION_TOPIC_ID_ERROR (106); "
                 "or that of a ShareFetch or ShareAcknowledge response is SHARE_SESSION_NOT_FOUND (122), "
                 "INVALID_SHARE_SESSION_EPOCH (123) or 103.",
-            .why = "The client recovers with a full fetch, which costs one round trip.",
+            .why = "The client must recover with a full fetch, which costs one round trip.",
             .fix = "If this persists, check that the client opens a new session after the error.",
             .example =
-                "10.0.0.1:50000 (\"t1\"): fetch session 7 is no longer valid (FETCH_SESSION_ID_NOT_FOUND). Common "
+                "10.0.0.1:50000 (\"t1\"): fetch session 7 was refused (FETCH_SESSION_ID_NOT_FOUND). Common "
                 "reasons are a session that the broker evicted, a restart of the broker, and a wrong id. If this "
                 "happens often, raise the broker's max.incremental.fetch.session.cache.slots.",
             .sources = "sarama#1644; KIP-227", .healthy = true);

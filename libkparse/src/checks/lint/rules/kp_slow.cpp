@@ -24,7 +24,7 @@ void write_times(Text& t, const Latency& l) {
   };
   // A smaller difference could be lost in rounding.
   if (l.ms - l.first_ms >= (l.ms < 1000 ? 1 : 100)) remark("the response started after ", l.first_ms, "");
-  if (l.wait_ms > 0) remark("the request allows a wait of ", l.wait_ms, "");
+  if (l.wait_ms > 0) remark("a wait of up to ", l.wait_ms, " is expected");
   if (l.behind_ms >= 1) remark("", l.behind_ms, " queued behind the previous request");
   t << (in_brackets ? ")." : ".");
 }

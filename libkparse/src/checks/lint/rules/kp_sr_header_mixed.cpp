@@ -10,11 +10,14 @@
 namespace kparse::lint::kp_sr_header_mixed {
 namespace {
 
+/// A header for the key says nothing about where the value has its schema id.
+constexpr std::string_view value_header = "__value_schema_id";
+
 class SrHeaderMixed final : public BatchRule {
  public:
   using BatchRule::BatchRule;
 
-  bool wants_header(std::string_view name) override { return is_schema_header(name); }
+  bool wants_header(std::string_view name) override { return name == value_header; }
   void on_header(const RecordsSeen&, const Batch&, const HeaderSeen& h) override {
     here_ = here_ || is_schema_id(h.header.value);
   }
@@ -67,7 +70,7 @@ class SrHeaderMixed final : public BatchRule {
       HeaderReader reader(record);
       RecordHeader h;
       bool named = false;
-      while (!named && reader.next(h)) named = is_schema_header(h.name);
+      while (!named && reader.next(h)) named = h.name == value_header;
       n += !named;
     }
     return n;
@@ -83,7 +86,8 @@ class SrHeaderMixed final : public BatchRule {
 KPARSE_RULE(SrHeaderMixed, WithContent{Needs::traffic},
             .id = "KP-SR-HEADER-MIXED", .severity = Severity::notice,
             .scope = RuleScope::topic,
-            .condition = "A topic has both records with a schema id header (see KP-SR-HEADER) and records whose value "
+            .condition = "A topic has both records with a __value_schema_id header (see KP-SR-HEADER) "
+                         "and records whose value "
                          "has a Schema Registry prefix.",
             .why = "Old deserializers cannot read records that have the schema id in a header.",
             .fix = "Migrate all producers at once, or update the consumers first.",

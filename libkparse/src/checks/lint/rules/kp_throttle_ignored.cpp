@@ -80,7 +80,7 @@ KPARSE_RULE(ThrottleIgnored, Needs::traffic, .id = "KP-THROTTLE-IGNORED", .sever
                 "The client sends another request (other than Heartbeat or ApiVersions) on the same connection within "
                 "the throttle time of a response, in an API version that requires the client to wait. Requests that "
                 "were already in flight when the response arrived do not count.",
-            .why = "The broker has muted the connection, so the request just waits and appears slow.",
+            .why = "Kafka mutes the connection meanwhile, so the request just waits and appears slow.",
             .fix = "In the client, wait for throttle_time_ms before sending the next request.",
             .example = "10.0.0.1:50000 (\"t1\") sends another request 3750 ms before its throttle time ends.",
             .sources = "brod#321; KIP-219");

@@ -42,10 +42,11 @@ KPARSE_RULE(TopicIdZero, Needs::message, .id = "KP-TOPIC-ID-ZERO", .severity = S
             .scope = RuleScope::frame,
             .condition = "A Fetch request of version 13 or later has an all-zero topic id among its topics or "
                          "forgotten topics, or a Produce request of version 13 or later has one.",
-            .why = "The broker returns UNKNOWN_TOPIC_ID (100), and the fetch session becomes unusable.",
+            .why = "No topic has that id, so Kafka refuses to read or write it.",
             .fix = "In the client, take topic ids from Metadata v10 or later, and fall back to Fetch v12 if they are "
                    "zero.",
-            .example = "Fetch v13 from 10.0.0.1:50000 (\"billing\") has an all-zero topic id (topics.topicId).",
+            .example = "Fetch v13 from 10.0.0.1:50000 (\"billing\") has an all-zero topic id (topics.topicId). The "
+                       "broker responded with UNKNOWN_TOPIC_ID (100).",
             .sources = "KIP-516; Dekaf#815; kafka#9944");
 
 }  // namespace kparse::lint::kp_topic_id_zero

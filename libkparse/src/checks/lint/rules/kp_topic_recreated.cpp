@@ -54,7 +54,8 @@ class TopicRecreated final : public Rule {
     if (!room_for_ids_.beside(ids->size())) return;
     const std::string name(t.name), old = text_of(ids->back()), now = text_of(id), cause = old + now;
     hit({.topic = name, .cause = cause, .any_client = true, .stable_cause = ""}, [&](Text& text) {
-      text << Quoted{name} << " was deleted and recreated: its id changed from " << old << " to " << now << ".";
+      text << Quoted{name} << " changed its id from " << old << " to " << now
+           << ", as a topic does that is deleted and recreated.";
     });
     ids->push_back(id);
   }
@@ -77,8 +78,8 @@ KPARSE_RULE(TopicRecreated, Needs::traffic, .id = "KP-TOPIC-RECREATED", .severit
             .why = "Clients may keep retrying with the old id, or commit the old topic's offsets to the new topic.",
             .fix = "Restart the topic's consumers and reset their offsets. If nobody recreated the topic, fix the "
                    "server or proxy: a topic's id must not change.",
-            .example = "orders was deleted and recreated: its id changed from QK0VpgQ5RyGbxMXwWqPxbA to "
-                       "9bX3m5tcQpOq8w1Xnc3l7A.",
+            .example = "orders changed its id from QK0VpgQ5RyGbxMXwWqPxbA to 9bX3m5tcQpOq8w1Xnc3l7A, as a topic does "
+                       "that is deleted and recreated.",
             .sources = "KIP-516; franz-go#1426; KAFKA-12257");
 
 }  // namespace kparse::lint::kp_topic_recreated

@@ -63,7 +63,7 @@ class Utf8 final : public Rule {
         [&](Text& t) {
       if (!topic_name.empty() && std::ranges::count(value, 0) > 0) {
         t << what << ": " << where << " contains NUL" << HexContent{value, around, 32}
-          << ". Kafka stores it, but librdkafka's consumers see only the part before the first NUL.";
+          << ". librdkafka's consumers see only the part before the first NUL.";
       } else {
         t << what << ": " << where << " is not valid UTF-8";
         (value.empty() ? t << ": (redacted)" : t << HexContent{value, around, 32}) << ".";

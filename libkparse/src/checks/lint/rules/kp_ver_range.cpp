@@ -42,12 +42,12 @@ class VersionRange final : public AdvertisedRule {
 KPARSE_RULE(VersionRange, Needs::traffic, .id = "KP-VER-RANGE", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "A request other than ApiVersions has a version outside the range in that server's latest "
                          "successful ApiVersions response, on any earlier connection in the capture or on this one.",
-            .why = "The broker closes the connection or does not respond. The client did not ask for the range, "
+            .why = "Kafka closes the connection on a version that it lacks. The client did not ask for the range, "
                    "ignored it, or used another broker's.",
             .fix = "Choose each version from the ApiVersions response of that connection. If a setting fixes the "
                    "client's protocol version, such as Config.Version in Sarama, match it to the broker.",
             .example = "Fetch v12 was sent to 10.0.0.9:9092, which advertised only v4 to v11. Use a lower version, or "
-                       "upgrade the broker.",
+                       "upgrade the broker. The broker responded without an error.",
             .sources = "KIP-35; librdkafka#4887; librdkafka#4870; kafkajs#1656; kroxylicious#441");
 
 }  // namespace kparse::lint::kp_ver_range
