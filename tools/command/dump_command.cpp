@@ -2,6 +2,7 @@
 // kparse dump: every frame decoded to the last field.
 #include <memory>
 
+#include "options/annotate_option.h"
 #include "options/command.h"
 #include "options/header_setup.h"
 #include "options/packet_option.h"
@@ -16,18 +17,24 @@ class DumpCommand final : public Command {
             .examples =
                 "kparse dump node1.pcap\n"
                 "kparse dump --packet 20 node1.pcap  the packet that a finding cites\n"
+                "kparse dump --annotate --api Fetch node1.pcap  each field beside its bytes\n"
                 "kparse dump --format ndjson --records batches *.pcap | jq 'select(.error)'\n"
                 "kparse dump --api JoinGroup --client checkout node1.pcap",
             .formats = {Format::text, Format::ndjson},
             .takes = Takes::captures | Takes::split | Takes::values | Takes::secrets | Takes::records | Takes::headers | Takes::schemas,
             .short_help =
-                "--packet --api --topic --client --conversation --count --from --to --records --format --output "
-                "--keylog"};
+                "--packet --annotate --api --topic --client --conversation --count --from --to --records --format "
+                "--output --keylog"};
   }
 
   void declare(OptionTable& table) override {
     packets_.add_to(table);
+    add_annotate_option(table, listing_.annotate);
     add_count_option(table, "messages", listing_.count);
+  }
+
+  std::string check_arguments(CommonOptions& options) override {
+    return listing_.annotate ? conflict_with_annotate(options.format) : "";
   }
 
   bool reads_twice() const noexcept override { return !packets_.empty(); }

@@ -101,7 +101,7 @@ std::optional<PasteResult> read_hex_dump(std::string_view text) {
       if (line != SIZE_MAX) broken_line = std::max(broken_line, line);
       if (line != 0) continue;
       if (number_in(first.offset, 16) != 0U)
-        paste.warning = fmt::format("the dump starts at offset {}, not at 0", first.offset);
+        paste.warning = fmt::format("{} {}, not at 0", starts_at_offset, first.offset);
       result.readings.push_back(std::move(paste));
       break;
     }

@@ -84,6 +84,15 @@ std::optional<NumberShape> shape_of(std::string_view text) {
   return numbers && shape.count > 0 ? std::optional(shape) : std::nullopt;
 }
 
+/// A shorter array beside a longer one is seldom a message or a part of one.
+constexpr std::size_t shortest_array = 4;
+
+/// Whether what follows an array's dots is nothing, or a remark such as Node.js's "5 more bytes".
+bool is_remark_on_missing_bytes(std::string_view text) {
+  const auto has = [text](std::string_view word) { return contains(text, word); };
+  return text.empty() || has("more") || has("bytes") || has("total") || has("truncated") || has("omitted");
+}
+
 }  // namespace
 
 bool is_numbers(std::string_view text) { return shape_of(text).has_value(); }
@@ -128,42 +137,57 @@ std::optional<PasteResult> read_numbers(std::string_view text, bool decimal_firs
 std::optional<PasteResult> read_arrays(std::string_view pasted) {
   const std::string text = without_comments(pasted);
   std::vector<PasteResult> arrays;
+  std::optional<PasteResult> other_numbers;  // The error of a short list that holds no bytes.
+  std::string abbreviated;                   // The warning, once an array has ended in dots.
   for (std::size_t open = text.find_first_of("[{<"), close = 0; open != std::string::npos;
        open = text.find_first_of("[{<", close)) {
     close = text.find_first_of("[{<]}>", open + 1);
     const bool closed = close != std::string::npos && contains("]}>", text.substr(close, 1));
     std::string_view inside = std::string_view(text).substr(open + 1, close - open - 1);
     const bool node_buffer = take_prefix(inside, "Buffer");
-    if (const std::size_t dots = inside.find("..."); dots != inside.npos && shape_of(inside.substr(0, dots))) {
-      // Node.js writes "... 5 more bytes". Bytes after the dots would take the place of the missing ones.
-      const std::string_view after = trimmed(inside.substr(dots), ". ,\n");
-      const bool last = text.find_first_of("[{<", open + 1) == std::string::npos;
-      if (!arrays.empty() || !last || !(after.empty() || contains(after, " more ")))
-        return paste_error(
-            "the array is abbreviated with '...', so bytes are missing. In Node.js, print buffer.toString('hex')");
-      PasteResult start = read_numbers(inside.substr(0, dots), !node_buffer).value();
-      for (Paste& paste : start.readings)
-        paste.warning =
-            std::string(ends_abbreviated) + (node_buffer ? ". In Node.js, print buffer.toString('hex')" : "");
-      return start;
-    }
+    const std::size_t dots = inside.find("..");
+    const bool has_dots = dots != inside.npos && (inside.substr(dots).starts_with("...") || contains(inside, ", ..")) &&
+                          shape_of(inside.substr(0, dots));
+    const std::string_view after_dots = has_dots ? trimmed(inside.substr(dots), ". ,\n") : "";
+    if (has_dots) inside = inside.substr(0, dots);
     // Not an array's length, nor the time at the start of a log line.
     const auto shape = shape_of(inside);
-    if (!closed || !shape) {
+    if (!has_dots && (!closed || !shape)) {
       std::size_t numbers = 0;
       (void)each_number(inside, [&numbers](const NumberToken&) { return ++numbers > 0; });
-      if (numbers < 4 || contains(inside.substr(0, 24), ":")) continue;
+      if (numbers < shortest_array || contains(inside.substr(0, 24), ":")) continue;
       return paste_error(closed ? "an array has an element that is not a number"
                                 : "an array is not closed, so its end is missing");
     }
-    if ((shape->count == 1 && shape->digits < 12) || contains(inside, ":")) continue;
-    arrays.push_back(read_numbers(inside, !node_buffer && shape->count > 1).value());
-    if (arrays.back().readings.empty()) return arrays.back();
+    if (!has_dots && ((shape->count == 1 && shape->digits < 12) || contains(inside, ":"))) continue;
+    PasteResult array = read_numbers(inside, !node_buffer && (has_dots || shape->count > 1)).value();
+    // A log line has other lists too, such as of partitions or offsets.
+    const bool is_short = shape->count > 1 && shape->count < shortest_array;
+    if (is_short && array.readings.empty()) other_numbers = array;
+    if (is_short && (array.readings.empty() || !abbreviated.empty())) continue;
+    if (array.readings.empty()) return array;
+    // Bytes after the dots would take the place of the missing ones.
+    const std::string advice = node_buffer ? ". In Node.js, print buffer.toString('hex')" : "";
+    if (!abbreviated.empty() || !is_remark_on_missing_bytes(after_dots))
+      return paste_error("an array is abbreviated with '...' and more bytes follow, so some are missing between them" +
+                         advice);
+    if (has_dots) {
+      abbreviated = std::string(ends_abbreviated) + advice;
+      std::erase_if(arrays, [](const PasteResult& a) { return a.readings[0].chunks[0].size() < shortest_array; });
+    }
+    arrays.push_back(std::move(array));
   }
-  if (arrays.size() <= 1) return arrays.empty() ? std::nullopt : std::optional(arrays[0]);
-  Paste all{"byte arrays", {}};
-  for (PasteResult& array : arrays) all.chunks.push_back(std::move(array.readings[0].chunks[0]));
-  return PasteResult{{all}, ""};
+  if (arrays.empty()) return other_numbers;
+  if (arrays.size() > 1) {
+    Paste all{"byte arrays", {}};
+    for (PasteResult& array : arrays) all.chunks.push_back(std::move(array.readings[0].chunks[0]));
+    arrays = {PasteResult{{all}, ""}};
+  }
+  for (Paste& paste : arrays[0].readings) paste.warning = abbreviated;
+  // It may as well be a part of the bytes, with a typing error.
+  if (other_numbers && abbreviated.empty())
+    for (Paste& paste : arrays[0].readings) paste.warning = "a short array was ignored, because it has no bytes";
+  return arrays[0];
 }
 
 }  // namespace kparse::cli

@@ -54,6 +54,8 @@ struct PasteResult {
 
 /// The warning for a text of which only the start was printed.
 inline constexpr std::string_view ends_abbreviated = "the text ends in '...', so bytes are missing";
+/// The start of the warning for a dump whose first lines are missing.
+inline constexpr std::string_view starts_at_offset = "the dump starts at offset";
 
 [[nodiscard]] inline PasteResult paste_error(std::string why) { return {{}, std::move(why)}; }
 

@@ -9,11 +9,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/annotate/cut_body.h"
 #include "capture/file/head.h"
 #include "capture/net/decoder.h"
 #include "capture/net/segment_writer.h"
 #include "kparse/tree.h"
-#include "paste/cut_body.h"
+#include "process/library.h"
 #include "protocol/decode/plausible.h"
 
 namespace kparse::cli {
@@ -375,6 +376,16 @@ diagnose::MessageBytes FoundMessage::for_diagnosis() const noexcept {
           .message = message,
           .version = version,
           .followed = followed};
+}
+
+ViewedMessage FoundMessage::for_view() const {
+  ViewedMessage viewed{.size = size, .bytes = bytes, .message = message, .version = version, .cut = is_cut()};
+  if (message == nullptr || !header) return viewed;
+  const Api& api = *find_api(message->api_key);
+  const bool request = message->kind == Kind::request;
+  viewed.header = request ? ViewedMessage::Header::request : ViewedMessage::Header::response;
+  viewed.header_version = request ? request_header_version(api, version) : response_header_version(api, version);
+  return viewed;
 }
 
 Interpretation find_messages(const std::vector<std::string>& chunks, const MessageHints& hints, std::string& joined) {

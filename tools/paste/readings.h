@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/annotate/hex_view.h"
 #include "base/support/ascii.h"
 #include "checks/diagnose/diagnoser.h"
 #include "kparse/bytes.h"
@@ -40,6 +41,7 @@ struct FoundMessage {
   [[nodiscard]] std::size_t missing() const noexcept { return size && *size > bytes.size() ? *size - bytes.size() : 0; }
   /// The bytes with their size prefix, and what is known of them.
   [[nodiscard]] diagnose::MessageBytes for_diagnosis() const noexcept;
+  [[nodiscard]] analysis::ViewedMessage for_view() const;
 };
 
 enum class Fit : std::uint8_t {

@@ -1,14 +1,20 @@
 // SPDX-License-Identifier: MIT
 #include "paste/recognise.h"
 
+#include <algorithm>
+#include <array>
+
 #include <fmt/format.h>
 
+#include "base/support/ascii.h"
 #include "capture/file/head.h"
 #include "capture/file/log_segment.h"
 #include "capture/file/other_files.h"
 #include "checks/diagnose/diagnoser.h"
 #include "kparse/decode.h"
+#include "kparse/diagnosis.h"
 #include "kparse/framing.h"
+#include "kparse/header_set.h"
 #include "protocol/decode/plausible.h"
 
 namespace kparse::cli {
@@ -20,6 +26,21 @@ bool starts_request(Bytes bytes) {
 }
 
 }  // namespace
+
+bool looks_like_header_set(Bytes bytes) {
+  // The count is small and not 0, unlike the first byte of a message or of text, and a name follows its length.
+  constexpr std::uint8_t most_headers = 15;
+  if (bytes.size() < 4 || bytes[0] == 0) return false;
+  const auto is_name = [](std::string_view name) {
+    return !name.empty() && std::ranges::all_of(name, [](unsigned char c) { return c >= ' '; });
+  };
+  const auto [headers, error] = decode_header_set(bytes);
+  if (!error) return !headers.empty() && std::ranges::all_of(headers, is_name, &OwnedHeader::name);
+  if (bytes[0] > 2 * most_headers || !(is_letter(static_cast<char>(bytes[2])) || bytes[2] == '_')) return false;
+  constexpr std::array<std::string_view, 5> kinds{"not-zigzag", "zigzag", "off-by-one", "characters", "width"};
+  const std::vector<Mistake> mistakes = diagnose_header_set(bytes).data;
+  return !mistakes.empty() && std::ranges::count(kinds, mistakes.front().kind) > 0;
+}
 
 std::string unusual_xerial_versions(Bytes bytes) {
   if (bytes.size() < 16 || framing_of(Codec::snappy, bytes) != Framing::xerial) return "";

@@ -10,8 +10,8 @@
 #include "kparse/analysis/inputs.h"
 #include "kparse/convert.h"
 #include "memory_file.h"
-#include "paste/hex_view.h"
 #include "paste/paste.h"
+#include "paste/readings.h"
 #include "paste/recognise.h"
 #include "platform/paths.h"
 #include "platform/patterns.h"
@@ -29,14 +29,16 @@ void annotate(const cli::Paste& paste, const cli::MessageHints& hints) {
   std::string joined;
   const cli::Interpretation found = cli::find_messages(paste.chunks, hints, joined);
   analysis::StringOutput out;
-  cli::HexView view(out, analysis::Painter(false), 80, {.max_batch = 1U << 20}, false);
+  analysis::HexView view(out, analysis::Painter(false), 80,
+                         {.show_secrets = joined.size() % 2 == 0, .record_limits = {.max_batch = 1U << 20}});
   std::size_t covered = 0;
   for (const cli::FoundMessage& message : found.messages) {
     covered += message.bytes.size() + (message.size ? 4 : 0);
-    view.message(message, covered % 2 == 0);
+    view.message(message.for_view());
   }
   KPARSE_HOLDS(covered == joined.size() || found.fit == cli::Fit::none);
-  view.record_batches(kparse::bytes_of(joined));
+  view.record_batches(kparse::bytes_of(joined), "");
+  view.header_set(kparse::bytes_of(joined));
   KPARSE_HOLDS(out.text().find('\x1b') == std::string::npos);
 }
 

@@ -13,7 +13,8 @@ RUNS = {
     "report": [["--details", "--lint"], ["--separate"]] + [["--table", t] for t in ("incidents", "events", "topics", "brokers", "errors")],
     "top": [["--by", by] for by in ("topic", "client", "broker", "group")],
     "frames": [[]],
-    "dump": [["--records", r, "--bytes", b] for r, b in (("none", "auto"), ("batches", "hex"), ("full", "auto"), ("full", "base64"), ("full", "hex"))],
+    "dump": [["--records", r, "--bytes", b] for r, b in (("none", "auto"), ("batches", "hex"), ("full", "auto"), ("full", "base64"), ("full", "hex"))]
+            + [["--annotate"], ["--annotate", "--records", "batches"]],
     "records": [["--bytes", b, "--recognise"] for b in ("auto", "base64", "hex", "none")] + [["--full"]],
     "headers": [["--all"], ["--require", "absent"]],
     "groups": [["--all"], [], ["--table", "offsets"]],
@@ -47,12 +48,20 @@ def formats(kparse, command):
     return found.group(1).split("|") if found else [None]
 
 
+def with_joined_bytes(view: bytes) -> bytes:
+    """Adds the bytes of an annotated view as one line of hex, because the view has at most eight in a row."""
+    rows = re.findall(rb"^(?:[0-9a-f]{4,} |\+[0-9a-f]{4,})((?: [0-9a-f]{2})+)(?= |$)", view, re.M)
+    return view + b"".join(rows).replace(b" ", b"") + b"\n"
+
+
 def outputs(kparse, capture, folder, captures_only=False):
     """(what was run, format, standard output and what was written, standard error), in an empty folder of its own."""
     for command in commands(kparse):
         for form in formats(kparse, command):
             for run in RUNS[command]:
                 if form == "html" and "--separate" in run:  # one page has one report
+                    continue
+                if form != "text" and "--annotate" in run:
                     continue
                 if form != "csv" and "--table" in run:
                     continue
@@ -64,7 +73,7 @@ def outputs(kparse, capture, folder, captures_only=False):
                 p = subprocess.run(words + [capture], capture_output=True, cwd=folder, timeout=120)
                 if p.returncode not in (0, 1, 3):
                     raise RuntimeError(f"{words}: status {p.returncode}: {p.stderr.decode(errors='replace')[:300]}")
-                out = p.stdout
+                out = with_joined_bytes(p.stdout) if "--annotate" in run else p.stdout
                 if written:
                     with open(written, "rb") as f:
                         out += f.read()

@@ -16,7 +16,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from everything import craft, outputs
+from everything import craft, outputs, with_joined_bytes
 from kit.paths import ROOT, import_from
 from kit.tally import conclude
 
@@ -165,7 +165,7 @@ def texts(folder):
             for form in "json", "text":
                 words = ["decode", "--format", form, "--message", schema["name"], "--version", str(version), copy.hex()]
                 done = kparse(*words)
-                yield " ".join(words), done.stdout + done.stderr
+                yield " ".join(words), with_joined_bytes(done.stdout) + done.stderr
 
 
 def main():

@@ -12,13 +12,12 @@ import copy
 import json
 import os
 import random
-import re
 import struct
 import subprocess
 import sys
 import tempfile
 
-from everything import craft, outputs  # noqa: E402
+from everything import craft, outputs, with_joined_bytes  # noqa: E402
 from kit.encoding import uvarint
 from kit.packets import Packet, segment_of
 from kit.tally import conclude
@@ -238,20 +237,21 @@ def main():
         whole = os.path.join(work, "whole.pcapng")
         craft(kparse, {"connections": connections}, whole)
         shown = subprocess.run([kparse, "dump", "--format", "ndjson", "--secrets", "show", "--bytes", "base64", whole], capture_output=True, check=True).stdout
+        annotated = subprocess.run([kparse, "dump", "--annotate", "--secrets", "show", whole], capture_output=True, check=True).stdout
         for name in planted:  # else the test would prove nothing
             checked += 1
-            if not found(shown, name):
+            beyond_view = name.startswith("jwt signature")  # The view has only the start of a long field.
+            if not found(shown, name) or not (beyond_view or found(with_joined_bytes(annotated), name)):
                 wrong += 1
                 print(f"{name}: isn't in the capture, or --secrets show doesn't show it")
-        for steps in all_steps + unread_records():
+        unread = unread_records()
+        for steps in all_steps + unread:
             for ran, out in pasted(kparse, steps, work):
                 checked += 1
-                # The hex view puts a space after each byte, and an offset and a label around eight of them.
-                column = b"".join(re.findall(rb"^[0-9a-f]{4} ((?: [0-9a-f]{2})+)", out, re.M)).replace(b" ", b"")
-                if seen := [(n, how) for n in planted for how in [found(out + column, n)] if how]:
+                if seen := [(n, how) for n in planted for how in [found(with_joined_bytes(out), n)] if how]:
                     wrong += 1
                     print(f"{ran}: {seen}")
-        variants = {"whole": {"connections": connections}}
+        variants = {"whole": {"connections": connections}, "unread records": {"connections": [{"steps": s} for s in unread]}}
         for snaplen in (100, 140):
             variants[f"snaplen {snaplen}"] = {"connections": connections, "snaplen": snaplen}
         variants["in small packets, some lost"] = {"connections": connections, "mss": 40, "trouble": {"loss": 0.15}, "seed": 3}
@@ -279,6 +279,14 @@ def main():
                 if os.listdir(empty):
                     wrong += 1
                     print(f"{what}: files were left: {os.listdir(empty)}")
+        # The annotated view shows the bytes up to a cut, so it is tried with many.
+        for snaplen in range(70, 700, 9):
+            craft(kparse, {"connections": connections, "snaplen": snaplen}, capture)
+            view = subprocess.run([kparse, "dump", "--annotate", capture], capture_output=True).stdout
+            checked += 1
+            if (seen := [n for n in planted if found(with_joined_bytes(view), n)]) or b"size = " not in view:
+                wrong += 1
+                print(f"snaplen {snaplen}: dump --annotate: {seen}")
     lines = batch_lines(kparse)
     checked += 1
     if b"Value not specified" not in lines or any(found(lines, name) for name in planted):

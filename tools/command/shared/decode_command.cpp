@@ -10,6 +10,7 @@
 #include "capture/file/log_segment.h"
 #include "command/shared/batch.h"
 #include "command/shared/byte_input.h"
+#include "options/annotate_option.h"
 #include "options/check_status.h"
 #include "options/command.h"
 #include "command/shared/decode_input.h"
@@ -47,16 +48,18 @@ class Decode final : public Command {
                 "kparse decode --annotate request.txt response.txt\n"
                 "kparse decode --message FetchResponse --version 12 response.bin\n"
                 "kparse decode --records 00000000000000000001.log\n"
+                "kparse decode --header-set 020469640237\n"
                 "kparse decode --payload connect-assignment assignment.bin\n"
                 "kparse decode --batch < messages.ndjson\n",
             .formats = {Format::json, Format::text},
             .takes = Takes::values | Takes::secrets | Takes::headers | Takes::schemas,
             .arguments = "[BYTES|FILE]...",
             .short_help =
-                "--annotate --message --version --records --payload --raw-records --batch --format --output"};
+                "--annotate --message --version --records --header-set --payload --raw-records --batch --format --output"};
   }
 
   void declare(OptionTable& table) override {
+    table_ = &table;
     add_flag(table, "--annotate,-x", annotate_, "Show each field beside its bytes; the same as --format text")
         .command_line_only();
     add_text(table,
@@ -68,6 +71,7 @@ class Decode final : public Command {
     add_flag(table, "--frame", frame_, "The bytes start with the size prefix (default: detected)");
     add_flag(table, "--binary", binary_, "The file holds the bytes themselves, even if it looks like text");
     add_flag(table, "--records", records_, "The bytes are record batches");
+    add_flag(table, "--header-set", header_set_, "The bytes are the headers of one record, from their count on");
     add_text(table, {"--payload", "KIND", "The bytes are the content of a field, such as consumer-assignment. Nothing in it is redacted"},
              payload_)
         .kind = Option::Kind::optional_value;
@@ -92,7 +96,12 @@ class Decode final : public Command {
   }
 
   std::string check_arguments(CommonOptions& options) override {
+    if (annotate_ && options.format != Format::text && table_->was_given("--format"))
+      return conflict_with_annotate(options.format);
     if (annotate_) options.format = Format::text;
+    const bool describes_message = !job_.name.empty() || job_.version >= 0 || job_.header || frame_;
+    if (header_set_ && (describes_message || records_ || payload_))
+      return "--header-set cannot be used with --message, --version, --header, --frame, --records or --payload";
     if (options.format == Format::text && (batch_ || payload_)) return "--batch and --payload have only JSON output";
     if (batch_ && (inputs_.size() > 1 || frame_)) return "--batch takes one file, and no --frame";
     return "";
@@ -121,6 +130,7 @@ class Decode final : public Command {
     if ((records_ || payload) && !job_.name.empty())
       return usage_error(context, "decode", "--message cannot be used with --records or --payload");
     if (records_) job_.what = DecodeWhat::records;
+    if (header_set_) job_.what = DecodeWhat::header_set;
     if (payload) {
       job_.what = DecodeWhat::payload;
       job_.name = *payload_;
@@ -157,7 +167,7 @@ class Decode final : public Command {
     if (segments) job_.topic = common_topic(inputs_);
     std::vector<Paste> pastes;
     if (const int wrong = read_decode_input(context, inputs_, binary_, pastes)) return wrong;
-    DecodePrinter printer(context, decoder, findings, records);
+    DecodePrinter printer(context, decoder, findings);
     if (job_.what == DecodeWhat::message) return printer.messages(std::move(pastes), hints);
     return printer.data(job_, pastes);
   }
@@ -174,13 +184,14 @@ class Decode final : public Command {
     return job_.header || frame_ ? resolve_header(*message, version, header) : "";
   }
 
+  const OptionTable* table_ = nullptr;
   DecodeJob job_;
   std::optional<std::string> payload_;  ///< Its kind, which may be empty with --batch.
   std::optional<Severity> fail_on_ = Severity::error;
   bool is_check_ = false;  ///< --fail-on was given.
   std::vector<std::string> inputs_;
   bool records_ = false, batch_ = false, unknown_tags_ = true, raw_records_ = false;
-  bool annotate_ = false, frame_ = false, binary_ = false;
+  bool annotate_ = false, header_set_ = false, frame_ = false, binary_ = false;
 };
 
 }  // namespace

@@ -19,7 +19,7 @@
 
 namespace kparse::cli {
 
-enum class DecodeWhat : std::uint8_t { message, records, payload };
+enum class DecodeWhat : std::uint8_t { message, records, payload, header_set };
 
 /// One thing to decode.
 struct DecodeJob {
@@ -49,13 +49,17 @@ class JobDecoder {
   /// There was an error, also one that stands in the JSON already (of a record batch).
   [[nodiscard]] bool failed() const noexcept { return failed_ || error_; }
   [[nodiscard]] const std::vector<Note>& notes() const noexcept { return notes_; }
-  /// Whether the last message was left out, because any of its fields may have a secret.
-  [[nodiscard]] bool withheld() const noexcept { return withheld_; }
+  /// Of the last header set.
+  [[nodiscard]] const std::vector<Mistake>& mistakes() const noexcept { return mistakes_; }
+  /// Of the last records, or "" if it is unknown.
+  [[nodiscard]] const std::string& topic() const noexcept { return topic_; }
+  [[nodiscard]] const JsonOptions& options() const noexcept { return dump_.options(); }
   /// Whether the last records had bytes, but no whole batch.
   [[nodiscard]] bool found_no_batch() const noexcept { return found_no_batch_; }
 
  private:
   std::string message(const DecodeJob&, Bytes, JsonWriter&);
+  void header_set(Bytes, JsonWriter&);
   void follow_secrets(const Message&, const DecodeJob&, Bytes);
   void body(const Message&, int version, Bytes, JsonWriter&);
   std::string with_header(const Message&, int version, Bytes, JsonWriter&);
@@ -66,6 +70,8 @@ class JobDecoder {
   Error error_;
   bool failed_ = false, withheld_ = false, found_no_batch_ = false, cut_ = false;
   std::vector<Note> notes_;
+  std::vector<Mistake> mistakes_;
+  std::string topic_;
 };
 
 /// ndjson in, ndjson out, line by line in order. `base` fills what a line leaves unsaid. Returns what for_each_line() does.

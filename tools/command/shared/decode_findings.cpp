@@ -52,6 +52,12 @@ bool DecodeFindings::locates_failure() const noexcept {
   return std::ranges::any_of(findings_, [](const Finding& finding) { return !finding.mistakes.empty(); });
 }
 
+bool DecodeFindings::names_mistake() const noexcept {
+  return std::ranges::any_of(findings_, [](const Finding& finding) {
+    return !finding.mistakes.empty() && finding.mistakes[0].kind != "unexplained" && finding.mistakes[0].kind != "crc";
+  });
+}
+
 void DecodeFindings::write_member(JsonWriter& out) const {
   if (findings_.empty()) return;
   out.key("findings");

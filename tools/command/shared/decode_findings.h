@@ -30,6 +30,8 @@ class DecodeFindings {
 
   /// Whether a finding says what the mistake is or where decoding stopped.
   [[nodiscard]] bool locates_failure() const noexcept;
+  /// Whether a finding names a known mistake other than a wrong CRC.
+  [[nodiscard]] bool names_mistake() const noexcept;
   /// Whether a finding of any call so far meets --fail-on.
   [[nodiscard]] bool failed() const noexcept { return failed_; }
 

@@ -3,13 +3,16 @@
 
 #include <fmt/format.h>
 
+#include "analysis/annotate/cut_body.h"
 #include "command/shared/decode_command.h"
 #include "command/shared/message_name.h"
-#include "paste/cut_body.h"
+#include "kparse/diagnosis.h"
+#include "kparse/header_set.h"
 #include "protocol/decode/misread.h"
 #include "protocol/dump/internal_log.h"
 #include "protocol/dump/payload.h"
 #include "protocol/dump/unknown_tags.h"
+#include "protocol/records/unread_bytes.h"
 
 namespace kparse::cli {
 namespace {
@@ -26,15 +29,20 @@ std::string JobDecoder::run(const DecodeJob& job, Bytes bytes, JsonWriter& out) 
   failed_ = false;
   cut_ = job.cut;
   notes_.clear();
+  mistakes_.clear();
   switch (job.what) {
     case DecodeWhat::message:
       return message(job, bytes, out);
     case DecodeWhat::records: {
       const std::size_t before = out.size();
-      failed_ = static_cast<bool>(dump_.records(out, bytes, topic_of(job, bytes, dump_.options().record_limits)));
+      topic_ = topic_of(job, bytes, dump_.options().record_limits);
+      failed_ = static_cast<bool>(dump_.records(out, bytes, topic_));
       found_no_batch_ = !bytes.empty() && out.view().substr(before).starts_with("{\"batches\":[]");
       return "";
     }
+    case DecodeWhat::header_set:
+      header_set(bytes, out);
+      return "";
     case DecodeWhat::payload: {
       const auto kinds = payload_kinds();
       if (std::find(kinds.begin(), kinds.end(), job.name) == kinds.end()) {
@@ -48,6 +56,38 @@ std::string JobDecoder::run(const DecodeJob& job, Bytes bytes, JsonWriter& out) 
     }
   }
   return "";
+}
+
+// JSON (decode --header-set): The object has `headers`, as a record does. If the set does not decode, these are the
+// headers before the error, and `mistakes` is added, as in a finding. Such a set lacks `headers` if it may hold a secret.
+void JobDecoder::header_set(Bytes bytes, JsonWriter& out) {
+  const JsonOptions& options = dump_.options();
+  const auto [headers, error] = decode_header_set(bytes);
+  throw_if_no_memory(error);
+  error_ = error;
+  out.begin_object();
+  if (!error || options.show_secrets || !unread_bytes_may_be_secret(bytes)) {
+    out.key("headers");
+    out.begin_array();
+    for (const OwnedHeader& header : headers) {
+      out.begin_array();
+      (void)out.string(header.name);
+      const bool is_secret = !options.show_secrets && header.value && is_secret_header(header.name, *header.value);
+      if (options.bytes != BytesAs::nothing)
+        write_bytes(out, is_secret ? bytes_of(redacted_text) : header.value ? bytes_of(*header.value) : Bytes(),
+                    is_secret ? BytesAs::text : options.bytes);
+      out.end_array();
+    }
+    out.end_array();
+  }
+  if (error) {
+    Owned<std::vector<Mistake>> diagnosis = diagnose_header_set(bytes);
+    throw_if_no_memory(diagnosis.error);
+    mistakes_ = std::move(diagnosis.data);
+    out.key("mistakes");
+    diagnose::write_mistakes(out, mistakes_);
+  }
+  out.end_object();
 }
 
 /// Keeps the secrets of a request out of the error messages of later responses.

@@ -6,12 +6,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/annotate/cut_body.h"
 #include "analysis/render/human.h"
-#include "paste/cut_body.h"
+#include "paste/batch_search.h"
 #include "paste/recognise.h"
 #include "process/words.h"
 #include "protocol/decode/error_text.h"
-#include "protocol/schema/credentials.h"
 
 namespace kparse::cli {
 namespace {
@@ -31,17 +31,27 @@ std::string why_unidentified(const FoundMessage& found, const MessageHints& hint
           size, found.bytes.size() - 4);
   }
   return "the bytes are not a request. For a response, put its request before it, or pass --message and --version. "
-         "For record batches, pass --records";
+         "For record batches, pass --records, and for a record's headers alone, --header-set";
+}
+
+/// Bytes from the middle of a message may pass for the start of another, but they do not decode to their end.
+bool may_lack_start(const Interpretation& reading, const Paste& paste, const Recognised& start) {
+  if (reading.fit == Fit::exact) return false;
+  if (paste.warning.starts_with(starts_at_offset) && start.kind != Recognised::Kind::request) return true;
+  if (reading.fit == Fit::none) return false;
+  // Four zeros are the API key and version of the oldest Produce request.
+  const FoundMessage& first = reading.messages.front();
+  return first.message != nullptr && first.message->api_key == 0 && first.version == 0 &&
+         first.size != first.bytes.size();
 }
 
 }  // namespace
 
-DecodePrinter::DecodePrinter(Context& context, JobDecoder& decoder, DecodeFindings& findings,
-                             const RecordOptions& records)
+DecodePrinter::DecodePrinter(Context& context, JobDecoder& decoder, DecodeFindings& findings)
     : context_(context),
       decoder_(decoder),
       findings_(findings),
-      view_(context.out, Painter(context.color()), context.width(), records, context.options.show_secrets),
+      view_(context.out, Painter(context.color()), context.width(), decoder.options()),
       annotate_(context.options.format == Format::text) {}
 
 void DecodePrinter::warn_of_other(const Paste& taken, const Paste& other) {
@@ -78,6 +88,12 @@ int DecodePrinter::messages(std::vector<Paste> pastes, const MessageHints& hints
   const bool is_other = other.kind != Recognised::Kind::unknown && other.kind != Recognised::Kind::request;
   if (is_other && reading.fit == Fit::stated && reading.evidence < evidence_of_name)
     context_.diagnostics.warning("", other.advice);
+  // A program that calls decode expects a message, or an error.
+  const bool may_be_other = !context_.input && hints.message == nullptr && hints.api == nullptr;
+  if (may_be_other && may_lack_start(reading, pastes[best], other)) {
+    const std::vector<Bytes> sets = batches_after_missing_start(bytes_of(joined[best]));
+    if (!sets.empty()) return print_batches(bytes_of(joined[best]), sets);
+  }
   if (reading.fit != Fit::none) return print(reading, hints);
   if (!reading.doubt.empty()) return usage_error(context_, "decode", reading.doubt);
   if (const auto request = with_broken_header(bytes_of(joined[best]), hints)) {
@@ -85,6 +101,16 @@ int DecodePrinter::messages(std::vector<Paste> pastes, const MessageHints& hints
     if (!annotate_) context_.out.print("{}\n", findings_.added_to("{}"));
     findings_.print(context_.diagnostics, "", true);
     return status_findings;
+  }
+  const bool is_other_format = is_other && other.kind != Recognised::Kind::records;
+  for (std::size_t i = 0; may_be_other && !is_other_format && i < joined.size(); ++i) {
+    const std::vector<Bytes> sets = batches_after_missing_start(bytes_of(joined[i]));
+    if (!sets.empty()) return print_batches(bytes_of(joined[i]), sets);
+    if (pastes[i].chunks.size() > 1 || hints.header || hints.size_prefix || !looks_like_header_set(bytes_of(joined[i])))
+      continue;
+    context_.diagnostics.warning("", "the bytes are not a message, so they are decoded as with --header-set");
+    pastes[i].warning.clear();
+    return data({.what = DecodeWhat::header_set, .name = {}}, {pastes[i]});
   }
   if (is_other) return unrecognised_input(context_, "decode", other.advice);
   return unrecognised_input(context_, "decode",
@@ -128,10 +154,16 @@ int DecodePrinter::print(const Interpretation& reading, const MessageHints& hint
   return status;
 }
 
+void DecodePrinter::print_title(const FoundMessage& found) {
+  const std::string title =
+      found.message != nullptr ? fmt::format("{} v{}", found.message->name, found.version) : "Unknown message";
+  context_.out.print("{}\n", Painter(context_.color())(Style::bold, title));
+}
+
 int DecodePrinter::print(const FoundMessage& found, bool with_name, const std::string& label) {
-  const bool redacts = !context_.options.show_secrets;
+  if (annotate_) print_title(found);
   if (found.message == nullptr) {
-    if (annotate_) view_.message(found, redacts);  // It may be a SASL token.
+    if (annotate_) view_.message(found.for_view());
     return status_findings;
   }
   JsonWriter json;
@@ -143,15 +175,11 @@ int DecodePrinter::print(const FoundMessage& found, bool with_name, const std::s
   if (const std::string wrong = decoder_.run(job, found.bytes, json); !wrong.empty())
     return usage_error(context_, "decode", wrong);
   if (!json.ok()) throw_no_memory();
-  view_.expect_secrets(decoder_.expected_secrets());
-  const bool has_secrets = redacts && may_hold_secrets(*found.message, found.bytes);
-  if (annotate_ && decoder_.withheld()) {
-    view_.withheld(found.bytes, label);
-  } else if (annotate_) {
-    // The view itself hides the credentials in error messages and in an application's records.
-    const bool has_secret_field =
-        redacts && contains(json.view(), redacted_text) && (has_secrets || contains(json.view(), "\"valueDecoded\""));
-    view_.message(found, has_secret_field || (has_secrets && (decoder_.failed() || !decoder_.notes().empty())));
+  if (annotate_) {
+    ViewedMessage viewed = found.for_view();
+    viewed.damaged = job.damaged;
+    viewed.request_secrets = decoder_.expected_secrets();
+    view_.message(viewed);
   } else if (with_name && json.size() > 0) {
     const std::string object =
         fmt::format(R"({{"message":"{}","version":{},{}{}{})", job.name, job.version,
@@ -191,12 +219,46 @@ int DecodePrinter::data(const DecodeJob& job, const std::vector<Paste>& pastes) 
     if (!other.advice.empty() && other.kind != Recognised::Kind::records)
       context_.diagnostics.warning("", other.advice);
     findings_.check_records(bytes_of(bytes));
+    const bool may_skip =
+        !context_.input && (decoder_.failed() || decoder_.found_no_batch() || findings_.locates_failure());
+    if (const auto sets = may_skip ? batches_after_missing_start(bytes_of(bytes)) : std::vector<Bytes>();
+        !sets.empty()) {
+      // The skipped bytes may as well be the encoder's mistake.
+      if (findings_.names_mistake() && !best->warning.starts_with(starts_at_offset))
+        findings_.print(context_.diagnostics, "", true);
+      return print_batches(bytes_of(bytes), sets);
+    }
   }
-  if (annotate_ && !context_.options.show_secrets && contains(json.view(), "\"valueDecoded\"") &&
-      contains(json.view(), "\"(redacted)\"")) {
-    view_.withheld(bytes_of(bytes), "records");
+  return print(job, bytes_of(bytes), json);
+}
+
+int DecodePrinter::print_batches(Bytes bytes, const std::vector<Bytes>& sets) {
+  const DecodeJob job{.what = DecodeWhat::records, .name = {}};
+  const std::uint8_t* done = bytes.data();
+  for (const Bytes set : sets) {
+    if (annotate_ && done != bytes.data()) context_.out.write('\n');
+    if (set.data() != done)
+      context_.diagnostics.error(
+          "", fmt::format("skipped {} that could not be decoded. A batch with a right CRC follows at byte {}, and "
+                          "its positions count from there",
+                          plural(static_cast<std::size_t>(set.data() - done), "byte"), set.data() - bytes.data()));
+    JsonWriter json;
+    (void)decoder_.run(job, set, json);
+    if (!json.ok()) throw_no_memory();
+    findings_.check_records(set);
+    (void)print(job, set, json);
+    done = set.data() + set.size();
+  }
+  if (const auto left = static_cast<std::size_t>(bytes.data() + bytes.size() - done); left > 0)
+    context_.diagnostics.error("", fmt::format("skipped {} after the last whole batch", plural(left, "byte")));
+  return status_findings;
+}
+
+int DecodePrinter::print(const DecodeJob& job, Bytes bytes, const JsonWriter& json) {
+  if (annotate_ && job.what == DecodeWhat::header_set) {
+    view_.header_set(bytes);
   } else if (annotate_) {
-    view_.record_batches(bytes_of(bytes), !context_.options.show_secrets);
+    view_.record_batches(bytes, decoder_.topic());
   } else if (json.size() > 0) {
     context_.out.print("{}\n", findings_.added_to(json.view()));
   }
@@ -206,7 +268,12 @@ int DecodePrinter::data(const DecodeJob& job, const std::vector<Paste>& pastes) 
 
 void DecodePrinter::report_problems(const std::string& label, std::size_t offset, bool failed) {
   findings_.print(context_.diagnostics, label, failed);
-  if (findings_.locates_failure()) return;
+  for (const Mistake& mistake : decoder_.mistakes())
+    context_.diagnostics.illustrated(true, "header set",
+                                     (&mistake == decoder_.mistakes().data() ? "" : "or ") + mistake.message,
+                                     excerpt_text(mistake));
+  const bool is_explained = !decoder_.mistakes().empty() && decoder_.mistakes().front().kind != "unexplained";
+  if (findings_.locates_failure() || is_explained) return;
   for (const Note& note : decoder_.notes()) {
     char path[256];
     const std::string_view name = note.node == no_node ? std::string_view{} : path_of(note.node, path);

@@ -89,6 +89,8 @@ struct ListingOptions {
   bool unmatched = false;
   /// `records` lists batches in place of records: those with a record that the filter selects. Not with a template.
   bool batches = false;
+  /// `dump` shows each field beside its bytes. Only for Format::text.
+  bool annotate = false;
 };
 
 /// What is wrong with a template such as "%t %p %o %k=%s\n", or "". The tokens are in `kparse records --help`.

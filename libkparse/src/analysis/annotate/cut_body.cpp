@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "paste/cut_body.h"
+#include "analysis/annotate/cut_body.h"
 
 #include <algorithm>
 #include <bit>
@@ -8,7 +8,7 @@
 #include "protocol/decode/cut_records.h"
 #include "protocol/decode/plausible.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 namespace {
 
 constexpr int against = -2 * evidence_of_name;
@@ -105,4 +105,4 @@ int CutBody::evidence() const {
   return in_text ? sum + evidence_of_text(bytes().last(error_.have), error_.need) : sum;
 }
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis

@@ -9,7 +9,7 @@
 
 #include "kparse/tree.h"
 
-namespace kparse::cli {
+namespace kparse::analysis {
 
 /// Like Kafka, the decoder refuses an array with more elements than there are bytes left. To get at the elements
 /// before a cut, this lowers such counts in a copy of the body. All offsets stay the same.
@@ -41,4 +41,4 @@ inline constexpr int evidence_of_name = 8;
 /// The evidence of a string of `size` bytes that begins with `start`.
 [[nodiscard]] int evidence_of_text(Bytes start, std::uint64_t size);
 
-}  // namespace kparse::cli
+}  // namespace kparse::analysis
