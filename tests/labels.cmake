@@ -18,7 +18,7 @@ endforeach()
 set(slow agreement_lua_mangled agreement_plugin_odd wireshark_order_of_visits wireshark_settings_wide
          craft_round_trip diff_real_captures extract_real extract_whole_real hostile_limits hostile_many_ids
          incidents_browser incidents_bursty_groups incidents_real_captures
-         interop_kafka_clients lint_real_advice lint_real_brokers networks_copies
+         interop_kafka_clients lint_real_advice lint_real_brokers lint_real_outcomes networks_copies
          pipeline_extracts_outages pipeline_extracts_real stand_ins transactions_all_real_captures transactions_many_histories
          wireshark_big_batches wireshark_comparison_can_fail wireshark_damaged_copies
          wireshark_expert_list wireshark_finding wireshark_lint wireshark_lua_each_field wireshark_odd_captures wireshark_one_pass_of_real_captures)

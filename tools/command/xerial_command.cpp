@@ -17,6 +17,7 @@
 #include "paste/readings.h"
 #include "paste/recognise.h"
 #include "checks/diagnose/snappy_payload.h"
+#include "checks/lint/records/bad_batches.h"
 #include "kparse/compress.h"
 #include "kparse/framing.h"
 #include "analysis/render/human.h"
@@ -32,7 +33,7 @@ std::string_view as_text(Bytes b) { return text(b); }
 /// The blocks of a xerial stream that has been read without error.
 struct Blocks final : FramingVisitor {
   std::vector<std::size_t> sizes;  ///< Of the first ones, as compressed.
-  std::size_t count = 0, largest = 0, surplus = 0;
+  std::size_t count = 0, largest = 0, surplus = 0, streams = 0;
 
   explicit Blocks(Bytes stream) {
     sizes.reserve(listed);
@@ -41,6 +42,7 @@ struct Blocks final : FramingVisitor {
 
   void part(const FramingPart& p) noexcept override {
     if (p.kind == FramingPart::Kind::unreadable) surplus = p.size;
+    if (p.kind == FramingPart::Kind::xerial_magic) ++streams;
     if (p.kind != FramingPart::Kind::data) return;
     if (++count <= listed) sizes.push_back(p.size);
     largest = std::max(largest, p.size);
@@ -204,9 +206,14 @@ class XerialCommand final : public Command {
       return status_done;
     }
     const Blocks blocks(bytes);
+    const auto warn = [&](const std::string& what, lint::BadBatch kind) {
+      context.diagnostics.warning(name(), what + '.' + lint::BatchEffect().add(kind).of_consumers());
+    };
+    if (blocks.streams > 1)
+      warn(fmt::format("the data has {} concatenated xerial streams", blocks.streams), lint::BadBatch::xerial_streams);
     if (blocks.surplus > 0)
-      context.diagnostics.warning(name(), fmt::format("the last block is followed by stray bytes ({}): snappy-java ignores them, but "
-                                                      "librdkafka and kafka-python fail", blocks.surplus));
+      warn(fmt::format("the last block is followed by stray bytes ({})", blocks.surplus),
+           lint::BadBatch::bytes_after_xerial);
     context.diagnostics.detail(name(), fmt::format("xerial framing, {} bytes in {}", out.data.size(), blocks.text()));
     return status_done;
   }

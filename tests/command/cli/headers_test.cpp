@@ -287,6 +287,9 @@ TEST(Xerial, FilesAndBlocks) {
   const Result more = run({"xerial", "decode"}, read_file(packed) + "xx");
   EXPECT_EQ(more.status, 0);
   EXPECT_NE(more.err.find("stray bytes (2)"), std::string::npos) << more.err;
+  const Result joined = run({"xerial", "decode"}, read_file(packed) + read_file(packed));
+  EXPECT_EQ(joined.status, 0);
+  EXPECT_NE(joined.err.find("2 concatenated xerial streams"), std::string::npos) << joined.err;
 }
 
 TEST(Xerial, ExplainsTheFraming) {

@@ -13,6 +13,7 @@
 #include "analysis/render/human.h"
 #include "capture/file/damage.h"
 #include "capture/file/log_segment.h"
+#include "checks/lint/records/bad_batches.h"
 #include "kparse/record_walk.h"
 #include "protocol/decode/error_text.h"
 #include "protocol/dump/internal_log.h"
@@ -88,7 +89,9 @@ class SegmentRecords : public RecordSink {
     const std::string problem = !error ? "has a wrong CRC: its records may be damaged"
                                        : fmt::format("{}could not be read to the end: {}",
                                                      wrong_crc ? "has a wrong CRC and " : "", explain_error(error));
-    warn(fmt::format("the batch at byte {} (offset {}) {}", file_.position, batch.base_offset, problem));
+    const std::string way_past = lint::way_past(batch);
+    warn(fmt::format("the batch at byte {} (offset {}) {}{}{}", file_.position, batch.base_offset, problem,
+                     way_past.empty() ? "" : ".", way_past));
   }
 
  private:

@@ -3,6 +3,7 @@
 #include "base/wire/batch_header.h"
 #include "checks/guarantees/logs.h"
 #include "kparse/crc.h"
+#include "model/fate/fate_evidence.h"
 
 namespace kparse::model {
 namespace {
@@ -88,7 +89,7 @@ void Logs::on_sent(const BatchSent& sent) {
   const bool alone =
       !batch.encoding.legacy && field_.size() == log_overhead + static_cast<std::size_t>(sent.batch.batch_length);
   const bool sound = alone ? has_sound_count(sent.batch) : measure(batch, field_);
-  if (again || !sound || sent.batch.draft) return in_flight_.erase(*sent.write);
+  if (again || !sound || sent.batch.draft || has_wrong_crc(sent.batch)) return in_flight_.erase(*sent.write);
   batch.encoding.legacy = !alone;
   batch.is_new = batch.producer_id < 0;
   log->produced = true;
@@ -341,6 +342,7 @@ void Logs::on_batch(const BatchSeen& seen) {
   const std::size_t size = log_overhead + static_cast<std::uint32_t>(header.batch_length);
   part.complete = part.complete && header.base_offset >= 0 && header.base_offset <= max_logged_offset &&
                   header.last_offset_delta >= 0 && !header.draft && header.position + size <= field_.size();
+  if (has_wrong_crc(header)) part.complete = false;
   if (!part.complete) return;
   const Bytes bytes = field_.subspan(header.position, size);
   LoggedBatch batch;

@@ -6,6 +6,7 @@
 #include "kparse/api_key.h"
 #include "kparse/schema.h"
 #include "model/error_code.h"
+#include "model/fate/fate_evidence.h"
 #include "model/network/proxy_notes.h"
 
 namespace kparse::model {
@@ -102,6 +103,9 @@ Sequences::Stream* Sequences::stream_of(const Producer& producer, const BatchSen
 
 void Sequences::on_sent(const BatchSent& sent) {
   if (!sent.exchange.answer_expected) emit(Stored{sent, sent.partition, sent.records, sent.bytes(), false});
+  // Its producer and sequence may be wrong, so it counts as lost both for itself and for the next batch.
+  const bool damaged = has_wrong_crc(sent.batch);
+  if (damaged) count_loss();
   const Producer* const producer = sent.batch.magic == 2 ? producers_.of(sent) : nullptr;
   if (producer == nullptr) return;
   InFlight flight{.producer = producer,
@@ -109,6 +113,7 @@ void Sequences::on_sent(const BatchSent& sent) {
                   .key = {sent.batch.producer_epoch, {sent.batch.base_sequence, sent.batch.count}},
                   .duplicate = sent.sequence == Sequence::repeated || sent.sequence == Sequence::changed};
   if (flight.stream != nullptr) add_attempt(flight, sent);
+  if (damaged) count_loss();
   if (sent.write != nullptr) in_flight_[*sent.write] = flight;
   emit(ProducerSent{sent, *producer, flight.duplicate, flight.complete && sent.sequence == Sequence::gap});
 }
@@ -160,7 +165,9 @@ void Sequences::check(InFlight& flight, const BatchSent& sent, Unacknowledged& b
   s.connection = sent.connection.number;
   s.at_ns = std::max(s.at_ns, at.time_ns);
 
-  if (resent && (changed || may_be_written(batch.error)))
+  const bool damaged = has_wrong_crc(sent.batch), after_damage = std::exchange(batch.damaged, damaged);
+  if (damaged) return;
+  if (resent && !after_damage && (changed || may_be_written(batch.error)))
     emit(BatchResent{sent, batch.copies == 0 && !batch.written ? batch.error : std::int16_t{0}});
   if (!resent || freed) batch.expected = expected;
   if (batch.expected < 0) return;

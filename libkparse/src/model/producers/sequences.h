@@ -98,6 +98,7 @@ class Sequences final : public Part, public Channels<ProducerSent, Stored, Batch
     std::uint64_t order = 0;     ///< Likewise.
     bool written = false;        ///< A rejection was injected after the broker had handled the request.
     bool acknowledged = false;   ///< It was sent again although an earlier attempt had succeeded.
+    bool damaged = false;        ///< The newest attempt had a wrong CRC, so its records are unknown.
   };
   /// What one client sends to one partition with one producer id. A proxy that forwards it is another client.
   struct Stream {

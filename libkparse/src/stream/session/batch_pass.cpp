@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "stream/session/batch_pass.h"
 
+#include <algorithm>
 #include <new>
+#include <optional>
 
 #include "kparse/record_walk.h"
 
@@ -21,6 +23,14 @@ struct OwnPass : RecordSink {
   void end_batch(const Batch& b, const Error& e) noexcept { pass.end_batch(b, e); }
 };
 
+/// Damage may have changed lastOffsetDelta, so a fetched batch proves only the offsets that its count confirms.
+Batch with_confirmed_offsets(Batch damaged) noexcept {
+  const auto delta = static_cast<std::uint32_t>(damaged.last_offset_delta);
+  const std::uint32_t lower = std::min(delta, static_cast<std::uint32_t>(damaged.count) - 1);
+  damaged.last_offset_delta = std::max(static_cast<std::int32_t>(lower), 0);
+  return damaged;
+}
+
 }  // namespace
 
 void BatchPass::begin(const RecordsSeen& seen) noexcept {
@@ -32,7 +42,7 @@ void BatchPass::begin(const RecordsSeen& seen) noexcept {
 void BatchPass::end() {
   if (!heard_) {
     OwnPass own(*this);
-    read_records(seen_->records, RecordOptions{.verify_crc = false}, scratch_, own);
+    read_records(seen_->records, RecordOptions(), scratch_, own);
   }
   if (no_memory_) throw_no_memory();
 }
@@ -46,10 +56,13 @@ void BatchPass::end_batch(const Batch& b, const Error&) noexcept try {
   Sequence sequence = Sequence::none;
   if (seen_->via == Via::produce && b.producer_id >= 0)
     sequence = producers_.follow(seen_->topic, seen_->partition, b, Producers::client_of(*conversation_, *request_));
+  std::optional<Batch> confirmed;
+  if (b.crc_checked && !b.crc_valid && b.magic == 2 && seen_->via != Via::produce) [[unlikely]]
+    confirmed = with_confirmed_offsets(b);
   observer_.on_batch({.via = seen_->via,
                       .topic = seen_->topic,
                       .partition = seen_->partition,
-                      .batch = b,
+                      .batch = confirmed ? *confirmed : b,
                       .records_before = records_,
                       .sequence = sequence,
                       .control_type = control_type_});

@@ -16,5 +16,7 @@ miss:
     - {frame: "000000070000000100027431ffffffff000075300000000100066f7264657273000000010000000000000053000000000000000000000047ffffffff02d97c4a650000000000010000018bcfe568000000018bcfe56800ffffffffffffffffffffffffffff0000000214000000046b300476300014000002046b3104763100"}
     - {frame: "000000010000000100066f7264657273000000010000000000000000000000000000ffffffffffffffff000000000000000000000000", from: server}
 also: [KP-ERR-REFUSED, KP-PRODUCE-MULTI]
-message: "Batch at orders-0: batches[0].batchLength says 30 bytes, but its content has 71."
+message: >-
+  Batch at orders-0: batches[0].batchLength says 30 bytes, but its content has 71. The broker responded with
+  INVALID_RECORD (87).
 count: 1

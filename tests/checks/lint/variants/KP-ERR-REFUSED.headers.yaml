@@ -35,6 +35,6 @@ miss:
             partitionResponses:
               - {index: 0, errorCode: 0, baseOffset: 0}
 message: >-
-  Produce to 10.0.0.9:9092 returned UNKNOWN_SERVER_ERROR (-1) for orders-1: The batch is readable and has record
-  headers, which a broker refuses in this way if the topic's message.format.version is older than 0.11. Check that
-  setting, and see the broker's log for other causes.
+  Produce to 10.0.0.9:9092 returned UNKNOWN_SERVER_ERROR (-1) for orders-1: The broker hit an unexpected exception;
+  see its log. Before Kafka 4.0, record headers like those of this batch cause it if the topic's
+  message.format.version is older than 0.11.

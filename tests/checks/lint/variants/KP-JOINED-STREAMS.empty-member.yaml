@@ -11,4 +11,6 @@ miss:
   clientId: t1
   steps:
     - {request: Produce, version: 7, body: {acks: -1, timeoutMs: 30000, topicData: [{name: orders, partitionData: [{index: 0, records: {hex: 000000000000000000000073ffffffff0277544f150001000000010000019b76daa8000000019b76daa800ffffffffffffffffffffffffffff000000021f8b08000000000002031361606060c936602933601061606062c93664293364000060b77cb116000000000000000000000000000000000000000000000000000000}}]}]}, answer: {responses: [{name: orders, partitionResponses: [{index: 0, baseOffset: 0}]}]}}
-message: 'Batch at orders-0 offset 0 has 2 concatenated gzip members: Java reads them all, but librdkafka only the first.'
+message: >-
+  Batch at orders-0 offset 0 has 2 concatenated gzip members. The broker stored it. Java's consumer reads it, and
+  librdkafka's misses records.

@@ -11,4 +11,6 @@ miss:
   clientId: t1
   steps:
     - {request: Produce, version: 7, body: {acks: -1, timeoutMs: 30000, topicData: [{name: orders, partitionData: [{index: 0, records: {hex: 00000000000000000000005affffffff02393a529a0003000000010000019b76daa8000000019b76daa800ffffffffffffffffffffffffffff0000000204224d186040820b00008014000000046b30047630000b00008014000002046b310476310000000000}}]}]}, answer: {responses: [{name: orders, partitionResponses: [{index: 0, baseOffset: 0}]}]}}
-message: 'Batch at orders-0 offset 0 has 3 concatenated LZ4 frames: Java reads only the first, and librdkafka rejects the batch.'
+message: >-
+  Batch at orders-0 offset 0 has 3 concatenated LZ4 frames. The broker stored it. Java's consumer stops at it, and so
+  does librdkafka's.

@@ -11,4 +11,6 @@ miss:
   clientId: t1
   steps:
     - {request: Produce, version: 7, body: {acks: -1, timeoutMs: 30000, topicData: [{name: orders, partitionData: [{index: 0, records: {hex: 000000000000000000000052ffffffff02b097a4b90002000000000000019b76daa8000000019b76daa800ffffffffffffffffffffffffffff0000000182534e415050590000000001000000010000000d0b2814000000046b3004763000}}]}]}, answer: {responses: [{name: orders, partitionResponses: [{index: 0, baseOffset: 0}]}]}}
-message: 'Batch at orders-0 offset 0 has 2 bytes after its last xerial block. Kafka stores it, and Java reads it, but librdkafka rejects the batch.'
+message: >-
+  Batch at orders-0 offset 0 has 2 bytes after its last xerial block. The broker stored it. Java's consumer reads it,
+  and librdkafka's stops at it.

@@ -3,7 +3,7 @@ hit:
   clientId: t1
   connections:
     - steps:
-        - {request: Produce, version: 9, body: {acks: -1, timeoutMs: 30000, topicData: [{name: orders, partitionData: [{index: 0, records: [{records: [{value: {text: x, times: 100}}, {value: {text: x, times: 100}}]}]}]}]}, answer: {responses: [{name: orders, partitionResponses: [{index: 0, errorCode: 10}]}]}}
+        - {request: Produce, version: 9, body: {acks: -1, timeoutMs: 30000, topicData: [{name: orders, partitionData: [{index: 0, records: [{records: [{value: {text: x, times: 180}}, {value: {text: x, times: 20}}]}]}]}]}, answer: {responses: [{name: orders, partitionResponses: [{index: 0, errorCode: 10}]}]}}
         - {request: Produce, version: 9, pipelined: true, took: 10ms, body: {acks: -1, timeoutMs: 30000, topicData: [{name: orders, partitionData: [{index: 0, records: [{records: [{value: {text: x, times: 180}}]}]}]}]}, answer: {responses: [{name: orders, partitionResponses: [{index: 0, errorCode: 10}]}]}}
         - {request: Produce, version: 9, body: {acks: -1, timeoutMs: 30000, topicData: [{name: orders, partitionData: [{index: 0, records: [{records: [{value: {text: x, times: 20}}]}]}]}]}, answer: {responses: [{name: orders, partitionResponses: [{index: 0, errorCode: 0}]}]}}
         - {request: Produce, version: 9, pause: 50ms, body: {acks: -1, timeoutMs: 30000, topicData: [{name: orders, partitionData: [{index: 0, records: [{records: [{value: {text: x, times: 20}}]}]}]}]}, answer: {responses: [{name: orders, partitionResponses: [{index: 0, errorCode: 0}]}]}}

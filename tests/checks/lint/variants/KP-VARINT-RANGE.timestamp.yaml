@@ -16,5 +16,7 @@ miss:
     - {frame: "0001000b0000000100027431ffffffff000001f400000001032000000000000000ffffffff0000000100066f72646572730000000100000000ffffffff0000000000000000ffffffffffffffff00100000000000000000"}
     - {frame: "00000001000000000000000000000000000100066f72646572730000000100000000000000000000000000640000000000000064000000000000000000000000ffffffff00000051000000000000000000000045ffffffff0281383ff60000000000000000018bcfe568000000018bcfe56800ffffffffffffffffffffffffffff000000012600ffffffffffffffffff0100046b3104763100", from: server}
 also: [KP-ERR-REFUSED, KP-BATCH-MAXTS]
-message: "The varint for a record's timestamp delta is too large for its type: ff ff ff ff ff ff ff ff ff 02."
+message: >-
+  The varint for a record's timestamp delta is too large for its type: ff ff ff ff ff ff ff ff ff 02. The broker
+  responded with INVALID_RECORD (87).
 count: 1

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Finds gzip members, xerial snappy streams and LZ4 frames that follow each other in one payload.
+// Finds gzip members, xerial snappy streams and LZ4 frames that follow each other in one payload, and stray bytes.
 #pragma once
 
 #include <cstdint>
@@ -8,16 +8,21 @@
 
 namespace kparse::lint {
 
-/// The number of such streams in a batch that has been decompressed. 1 for other codecs, and for a wrong CRC.
-/// Nearly every single stream is recognized from a few bytes. Throws std::bad_alloc.
-[[nodiscard]] std::int32_t count_streams(const Batch& batch);
+struct Streams {
+  std::int32_t count = 1;        ///< Empty gzip members at the end do not count, since no reader needs them.
+  std::size_t stray_bytes = 0;   ///< After the first LZ4 frame, or the up to three after the last xerial block.
+  bool has_old_version = false;  ///< A later xerial header has a version below 1, which snappy-java refuses.
+};
 
-/// The up to three bytes after the last block of one xerial stream, which snappy-java ignores.
-[[nodiscard]] std::size_t stray_xerial_bytes(const Batch& batch) noexcept;
+/// For a batch that has been decompressed. Nearly every single stream is recognized from a few bytes.
+/// Throws std::bad_alloc.
+[[nodiscard]] Streams find_streams(const Batch& batch);
 
-/// Java and kparse stop after the first LZ4 frame, so the records seem to end early.
-[[nodiscard]] inline bool has_unread_frames(const Batch& batch) {
-  return batch.codec == Codec::lz4 && count_streams(batch) > 1;
+/// Whether Java and kparse stop before a later stream, so that the records only seem to end early.
+[[nodiscard]] inline bool has_unread_streams(const Batch& batch) {
+  if (batch.codec != Codec::lz4 && batch.codec != Codec::snappy) return false;
+  const Streams streams = find_streams(batch);
+  return batch.codec == Codec::lz4 ? streams.count > 1 : streams.has_old_version;
 }
 
 }  // namespace kparse::lint

@@ -56,6 +56,7 @@ struct Engine final : Observer, Desk {
       for (const std::string_view id : e.info.instead)
         if (const int other = rule_number(id); other >= 0) l.instead.set(static_cast<std::size_t>(other));
     }
+    record_pass_.set_crc_rule(loaded_[static_cast<std::size_t>(rule_number("KP-CRC"))].rule.get());
     body_rules_ = {list(Hook::on_note), list(Hook::on_unknown_tag), list(Hook::on_overlong)};
     wants_ = wanted_events();
     m.events().add(*this);
@@ -156,6 +157,7 @@ struct Engine final : Observer, Desk {
     frames_ = {};
     not_routine();
     here_.reset();
+    stored_here_.reset();
     here_tells_ = false;
     asked_said_ = nullptr;
   }
@@ -232,6 +234,7 @@ struct Engine final : Observer, Desk {
     if (p.witness) at = p.witness->at;
     found_at_ = p.at ? *p.at : at;
     const bool first = add(findings_, rule, n, p, c, api, found_at_);
+    if (!first) note_stored();
     if (listener_ && !first) tell();
     return first;
   }
@@ -250,6 +253,8 @@ struct Engine final : Observer, Desk {
       hide_filler(sentence, mistakes);
     }
     findings_.say(std::move(sentence), std::move(for_reports), std::move(mistakes), mistakes_.aliases());
+    if (!marks_.content) outcomes_.add(found_rule_, record_pass_.current());
+    note_stored();
     if (listener_) tell();
   }
   /// Only the finding's own connection counts, so that the message is the same however the traffic is divided.
@@ -261,6 +266,9 @@ struct Engine final : Observer, Desk {
            const Stamp& at);
   /// Replaces a message that describes the filler of `kparse proxy` or `kparse extract`.
   void hide_filler(std::string& sentence, std::vector<Mistake>& mistakes) const;
+  void note_stored() {
+    if (findings_.last_may_be_stored()) stored_here_.set(static_cast<std::size_t>(found_rule_));
+  }
   void tell() noexcept {
     if (const Finding* const f = findings_.last()) listener_->on_finding(*f, found_at_);
   }
@@ -286,6 +294,7 @@ struct Engine final : Observer, Desk {
   std::string unknown_api_;
   TopicNames names_{cluster()};
   FindingTable findings_;
+  Outcomes outcomes_{*this, findings_};
   std::unique_ptr<FindingTable> overdue_;
   bool checks_overdue_ = false;
   std::int64_t next_check_ns_ = listener_ != nullptr && options_.streams ? INT64_MIN : INT64_MAX;
@@ -328,8 +337,9 @@ struct Engine final : Observer, Desk {
   std::vector<Answered> errors_;
   std::optional<std::int32_t> throttle_ms_;
 
-  std::bitset<max_rules> here_;  ///< The rules with a finding in the current message.
-  bool here_tells_ = false;      ///< One is above an info or about a batch, so they are kept for the response.
+  std::bitset<max_rules> here_;         ///< The rules with a finding in the current message.
+  std::bitset<max_rules> stored_here_;  ///< Those whose finding would not explain a refusal.
+  bool here_tells_ = false;             ///< One is above an info or about a batch, so they are kept for the response.
   const std::bitset<max_rules>* asked_said_ = nullptr;  ///< The rules with a finding in its request.
   Stamp end_;
 };

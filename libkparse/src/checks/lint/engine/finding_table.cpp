@@ -104,6 +104,15 @@ inline bool FindingTable::again(std::size_t row, const Place& p, const Stamp& at
   return true;
 }
 
+void FindingTable::set_outcome(std::uint64_t order, std::string_view outcome, bool may_be_stored) {
+  const auto row = std::ranges::lower_bound(rows_, order, {}, [](const Row& r) -> std::uint64_t { return r.finding.order; });
+  if (row == rows_.end() || row->finding.order != order) return;
+  for (std::string* const message : {&row->finding.message, &row->finding.report_message})
+    if (message->size() > row->outcome_size) message->replace(message->size() - row->outcome_size, message->npos, outcome);
+  row->outcome_size = outcome.size();
+  row->may_be_stored = may_be_stored;
+}
+
 bool FindingTable::add(const RuleInfo& rule, int number, const Place& p, const Conn* conn, std::string_view api,
                        const Stamp& at) {
   if (!p.any_client && (!conn || p.witness || !conn->from)) return look_up(rule, number, p, conn, api, at);
@@ -220,7 +229,7 @@ std::vector<char> FindingTable::explained() const {
   std::map<FindingSet, std::uint32_t> sets;
   PlaceIndex places;
   for (const Row& r : rows_) {
-    if (!better[static_cast<std::size_t>(r.number)]) continue;
+    if (!better[static_cast<std::size_t>(r.number)] || r.may_be_stored) continue;
     const Finding& f = r.finding;
     const auto add = [&](Among among) {
       const auto next = static_cast<std::uint32_t>(sets.size());

@@ -28,6 +28,10 @@ class FindingTable {
     rows_[last_].finding.report_message = std::move(report_message);
     rows_[last_].finding.mistakes = std::move(mistakes);
   }
+  /// Ends the message of the finding with this Finding::order, in place of its earlier outcome. With `may_be_stored`, the
+  /// finding never takes the place of a refusal.
+  void set_outcome(std::uint64_t order, std::string_view outcome, bool may_be_stored);
+  [[nodiscard]] bool last_may_be_stored() const noexcept { return last() != nullptr && rows_[last_].may_be_stored; }
   /// What the last add() was about, nullptr if there was no place for it. Until the next one.
   [[nodiscard]] const Finding* last() const noexcept { return last_ < rows_.size() ? &rows_[last_].finding : nullptr; }
 
@@ -47,7 +51,8 @@ class FindingTable {
     int number = 0;
     double peak = 0;
     std::int64_t last_ns = 0;
-    bool any_client = false, renewed = false;
+    bool any_client = false, renewed = false, may_be_stored = false;
+    std::size_t outcome_size = 0;
     std::string host;                            ///< of the client
     std::string cause;
     const std::span<const std::string_view>* instead = nullptr;

@@ -29,7 +29,8 @@ inline constexpr std::string_view error_rules_instead[] = {
     "KP-SEQ-NEG",         "KP-SESSION-ERR",   "KP-STATIC-FENCED",   "KP-TOO-LARGE",
     "KP-TOO-LARGE-SPLIT", "KP-TOPIC-ID-ZERO", "KP-TOPIC-RECREATED", "KP-ZSTD-VER",
     "KP-AUTO-CREATE",     "KP-LEADER-DENIES", "KP-OFFSET-RESET",    "KP-SW-INVALID",
-    "KP-BATCH-LEN",       "KP-CODEC-MISMATCH", "KP-ENCODING"};
+    "KP-BATCH-LEN",       "KP-CODEC-MISMATCH", "KP-CODEC-UNKNOWN", "KP-BATCH-MAGIC",
+    "KP-ENCODING"};
 
 /// A code that a newer Kafka, or none, defines.
 inline constexpr ErrorAdvice unknown_error{0,

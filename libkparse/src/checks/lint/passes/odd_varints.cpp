@@ -34,8 +34,11 @@ bool is_nullable(RecordField::Kind kind) noexcept {
   for (std::int32_t record = 0; record < std::min(count, OddVarints::records); ++record) {
     RecordCursor cursor(opened, start, [&](const RecordField& f) {
       const Bytes b = f.bytes;
-      if (f.number < -1 && is_nullable(f.kind) && found.odd_null.encoding.empty())
-        found.odd_null = {b, varint_name(f.kind), record};
+      if (f.number < -1 && is_nullable(f.kind)) {
+        const bool in_header = f.kind == RecordField::Kind::header_value_length;
+        if (found.odd_null.encoding.empty() || (found.odd_null.in_header && !in_header))
+          found.odd_null = {b, varint_name(f.kind), record, in_header};
+      }
       if (b.size() < 2 || !varint_name(f.kind)) return;
       const bool too_big = f.kind == RecordField::Kind::timestamp_delta ? b.size() == 10 && b[9] > 0x01 : b.size() == 5 && b[4] > 0x0f;
       if (b.back() == 0 && found.overlong.encoding.empty()) found.overlong = {b, varint_name(f.kind), record};

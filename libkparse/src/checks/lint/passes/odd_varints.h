@@ -16,10 +16,11 @@ struct OddVarints {
     Bytes encoding{};                          ///< empty: there is none
     const char* where = "";                    ///< "a record's offset delta"
     std::int32_t record = 0;                   ///< so many are before it
+    bool in_header = false;
   };
   Found overlong;                              ///< its last byte is 0, and isn't its only one
   Found too_big;                               ///< it says bits that its type doesn't have; readers drop them
-  Found odd_null;                              ///< A length below -1, which Java reads as null.
+  Found odd_null;                              ///< A length below -1, which Java reads as null. One of a key or value comes first.
 };
 
 /// `opened`: the records of a batch of magic 2.

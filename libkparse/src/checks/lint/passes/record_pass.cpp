@@ -11,6 +11,7 @@
 #include "checks/lint/compression/joined_streams.h"
 #include "checks/lint/passes/diagnoses.h"
 #include "base/wire/batch_header.h"
+#include "model/fate/fate_evidence.h"
 
 namespace kparse::lint {
 namespace {
@@ -43,6 +44,16 @@ bool regular(const BatchFacts& f, const Frames& frames) noexcept {
   return f.max_time <= frames.request->frame.first.time_ns / 1'000'000 + routine_ahead_hours * 3'600'000;
 }
 
+/// What rules see of a batch with a wrong CRC: only the fields that the CRC does not cover, as of an unreadable batch.
+Batch without_content(const Batch& damaged) noexcept {
+  Batch b;
+  b.position = damaged.position;
+  b.base_offset = damaged.base_offset;
+  b.batch_length = damaged.batch_length;
+  b.magic = damaged.magic;
+  return b;
+}
+
 }  // namespace
 
 RecordPass::RecordPass(Roster& rules, const LintOptions& options, Desk& desk)
@@ -65,10 +76,15 @@ void RecordPass::begin_batch(const Batch& b) noexcept try {
   highest_ = std::numeric_limits<std::int64_t>::min();
   key_ids_.clear();
   value_ids_.clear();
-  if (!b.readable || b.magic != 2 || b.draft || (batches_ > 0 && routine_ == Routine::produce)) routine_ = Routine::no;
+  damaged_ = model::has_wrong_crc(b);
+  if (damaged_ || !b.readable || b.magic != 2 || b.draft || (batches_ > 0 && routine_ == Routine::produce)) routine_ = Routine::no;
   // With a shifted header, the format that the rules would see is wrong.
   if (!b.readable || (b.magic < 2 && b.crc_checked && !b.crc_valid)) [[unlikely]]
     desk_.diagnoses().diagnose_batch(b.position, batches_, &b, {});
+  if (damaged_) [[unlikely]] {
+    for (Rule* r : rules_.of(Hook::begin_batch)) r->begin_batch(*field_, without_content(b));
+    return;
+  }
   for (Rule* r : rules_.of(Hook::begin_batch, routine_)) r->begin_batch(*field_, b);
 } catch (const std::bad_alloc&) {
   fail();
@@ -92,7 +108,7 @@ inline void RecordPass::tell_alike() {
 }
 
 void RecordPass::headers(const Record& r) noexcept try {
-  if (failed_) return;
+  if (failed_ || damaged_) return;
   largest_headers_ = std::max(largest_headers_, static_cast<std::int32_t>(r.headers.size()));
   if (!rules_.any(header_hooks)) return;
   const bool usual = short_cuts_ && headers_.read_usual(r);
@@ -154,21 +170,36 @@ void RecordPass::end_batch(const Batch& b, const Error& error) noexcept try {
                      .key_ids = key_ids_.found() + key_ids_.doubtful() > 0 ? &key_ids_ : nullptr,
                      .value_ids = value_ids_.found() + value_ids_.doubtful() > 0 ? &value_ids_ : nullptr,
                      .odd_varints = numbers ? odd_varints(b.opened, b.count) : OddVarints{}};
-  const bool bad = e || (b.crc_checked && !b.crc_valid) || b.inner_crc_bad > 0;
-  if (e && !has_unread_frames(b)) [[unlikely]]
+  const bool damaged = model::has_wrong_crc(b);
+  const bool only_seems_broken = e && !damaged && has_unread_streams(b);
+  if (e && !only_seems_broken) [[unlikely]]
     desk_.diagnoses().diagnose_batch(b.position, f.index, &b, e);
-  const Routine routine = !bad && regular(f, desk_.frames()) ? routine_ : Routine::no;
-  for (Rule* r : rules_.of(Hook::end_batch, routine, headers_.take_shown())) r->end_batch(field, f, e);
-  if (b.codec != Codec::none && !is_filler)
-    for (Rule* r : rules_.of(Hook::end_packed_batch)) r->end_packed_batch(field, f, e);
-  // With a second LZ4 frame, the records only seem to be broken.
-  if (bad && !(has_unread_frames(b) && desk_.said_here("KP-JOINED-STREAMS"))) [[unlikely]] {
-    if (e.code == Code::tooLarge || e.code == Code::tooDense) ++skipped_batches_;
-    for (Rule* r : rules_.of(Hook::end_bad_batch)) r->end_bad_batch(field, f, e);
+  if (e.code == Code::tooLarge || e.code == Code::tooDense) ++skipped_batches_;
+  current_ = {&field, &f, &e};
+  if (damaged) [[unlikely]] {
+    end_damaged_batch(f, e);
+  } else {
+    const Routine routine = !e && regular(f, desk_.frames()) ? routine_ : Routine::no;
+    for (Rule* r : rules_.of(Hook::end_batch, routine, headers_.take_shown())) r->end_batch(field, f, e);
+    if (b.codec != Codec::none && !is_filler)
+      for (Rule* r : rules_.of(Hook::end_packed_batch)) r->end_packed_batch(field, f, e);
+    if (e && !(only_seems_broken && desk_.said_here("KP-JOINED-STREAMS"))) [[unlikely]]
+      for (Rule* r : rules_.of(Hook::end_bad_batch)) r->end_bad_batch(field, f, e);
   }
   desk_.diagnoses().end_batch();
+  current_ = {};
 } catch (const std::bad_alloc&) {
+  current_ = {};
   fail();
+}
+
+void RecordPass::end_damaged_batch(const BatchFacts& facts, const Error& error) {
+  const Batch batch = without_content(facts.batch);
+  const BatchFacts hidden{.batch = batch, .index = facts.index, .bytes = facts.bytes, .odd_varints = {}};
+  const Error corrupt{.code = Code::corrupt, .limit = Limit::batch};
+  for (Rule* r : rules_.of(Hook::end_batch)) r->end_batch(*field_, hidden, corrupt);
+  for (Rule* r : rules_.of(Hook::end_bad_batch))
+    r->end_bad_batch(*field_, r == crc_rule_ ? facts : hidden, r == crc_rule_ ? error : corrupt);
 }
 
 void RecordPass::partial(std::uint64_t bytes, std::uint64_t need) noexcept try {
@@ -176,8 +207,10 @@ void RecordPass::partial(std::uint64_t bytes, std::uint64_t need) noexcept try {
   routine_ = Routine::no;
   if (desk_.diagnoses().searches_partial_batch(field_->via) || first_batch_.must_be_whole(desk_, *field_, bytes))
     desk_.diagnoses().diagnose_batch(field_->records.size() - bytes, batches_, nullptr, {});
+  current_.field = field_;
   for (Rule* r : rules_.of(Hook::on_partial)) r->on_partial(*field_, bytes, need);
   desk_.diagnoses().end_batch();
+  current_ = {};
 } catch (const std::bad_alloc&) {
   fail();
 }
@@ -185,7 +218,9 @@ void RecordPass::partial(std::uint64_t bytes, std::uint64_t need) noexcept try {
 void RecordPass::end_records() noexcept try {
   if (failed_) return;
   if (batches_ == 0 && routine_ == Routine::produce) routine_ = Routine::no;
+  current_.field = field_;
   for (Rule* r : rules_.of(Hook::end_records, routine_)) r->end_records(*field_, batches_);
+  current_ = {};
   desk_.diagnoses().end_field();
 } catch (const std::bad_alloc&) {
   fail();

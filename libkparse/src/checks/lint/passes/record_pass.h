@@ -7,6 +7,7 @@
 #include "protocol/records/record_summary.h"
 #include "checks/lint/responses/first_batch.h"
 #include "checks/lint/passes/header_pass.h"
+#include "checks/lint/passes/outcomes.h"
 
 namespace kparse::lint {
 
@@ -38,6 +39,10 @@ class RecordPass final : public RecordListener, public RecordSummary {
   void partial(std::uint64_t bytes, std::uint64_t need) noexcept override;
   void end_records() noexcept override;
 
+  /// Only this rule sees the content of a batch with a wrong CRC. To all others, such a batch is unreadable.
+  void set_crc_rule(const Rule* rule) noexcept { crc_rule_ = rule; }
+  [[nodiscard]] const JudgedBatch& current() const noexcept { return current_; }
+
   /// Memory has run out, so no rule is called any more. A RecordListener cannot throw: the linter asks after each frame.
   void fail() noexcept { failed_ = true; }
   [[nodiscard]] bool failed() const noexcept { return failed_; }
@@ -49,6 +54,7 @@ class RecordPass final : public RecordListener, public RecordSummary {
   void key_begins_with_zero(Bytes b) noexcept override { key_ids_.add(b, max_time_); }
   void value_begins_with_zero(Bytes b) noexcept override { value_ids_.add(b, max_time_); }
   void headers(const Record&) noexcept override;
+  void end_damaged_batch(const BatchFacts& facts, const Error& error);
   void tell_alike();
   bool look_at_numbers() noexcept;
 
@@ -59,6 +65,8 @@ class RecordPass final : public RecordListener, public RecordSummary {
   const bool short_cuts_;
   const RecordsSeen* field_ = nullptr;
   const Batch* batch_ = nullptr;
+  const Rule* crc_rule_ = nullptr;
+  JudgedBatch current_;
   Routine routine_ = Routine::no;  ///< of the field, so far
   std::int32_t batches_ = 0;
   std::uint64_t looked_at_ = 0;  ///< batches for how their numbers are written
@@ -66,7 +74,7 @@ class RecordPass final : public RecordListener, public RecordSummary {
   std::int32_t odd_delta_at_ = -1, unordered_at_ = -1, largest_headers_ = 0;
   std::int64_t odd_delta_ = 0;
   std::int64_t highest_ = 0;  ///< of the offsets that came before one out of step
-  bool failed_ = false;
+  bool failed_ = false, damaged_ = false;
   bool traceparent_valid_ = false;  ///< of the records that are alike
   SchemaIds key_ids_, value_ids_;
   HeaderPass headers_;

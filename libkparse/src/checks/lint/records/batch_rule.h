@@ -21,9 +21,9 @@ inline Text& operator<<(Text& t, const Percent& p) {
   return t << Decimal{share > 99.9 && share < 100 ? 99.9 : share} << " %";  // nearly all isn't all
 }
 
-/// Its fields and records are what somebody wrote: a batch with a wrong CRC is KP-CRC's, whatever else is wrong in it.
+/// Its fields and records are what somebody wrote: RecordPass shows a batch with a wrong CRC as unreadable.
 [[nodiscard]] inline bool sound(const Batch& b) noexcept {
-  return b.readable && !b.draft && (!b.crc_checked || b.crc_valid);
+  return b.readable && !b.draft;
 }
 
 class BatchRule : public Rule {

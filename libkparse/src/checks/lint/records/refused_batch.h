@@ -7,6 +7,8 @@
 #include "checks/lint/engine/keys.h"
 #include "checks/lint/engine/rule.h"
 #include "checks/lint/text/subject.h"
+#include "kparse/crc.h"
+#include "kparse/record_walk.h"
 #include "model/error_code.h"
 #include "model/cluster/partitions.h"
 
@@ -14,7 +16,32 @@ namespace kparse::lint {
 
 struct SentBatches {
   std::int64_t bytes = 0, records = 0, largest = 0;  ///< of all batches that a request has for the partition; 0: cut
+  std::int64_t uncompressed = 0;   ///< Their bytes without compression; 0 if there is none.
+  std::uint64_t first_record = 0;  ///< See hash_of_first_record().
 };
+
+/// Of its timestamp, and the size and both ends of its key and value. Some releases of Java lose the headers in a split.
+[[nodiscard]] inline std::uint64_t hash_of_first_record(const Batch& batch) noexcept {
+  const Bytes records = batch.opened;
+  if (batch.magic < 2) {
+    // A message's CRC covers all of it.
+    constexpr auto crc = detail::message_format::crc;
+    if (batch.codec == Codec::none) return batch.crc;
+    return records.size() >= crc.end ? crc.read(records) : 0;
+  }
+  auto hash = static_cast<std::uint64_t>(batch.base_timestamp);
+  Record first;
+  std::int64_t time = 0;
+  std::int32_t delta = 0;
+  if (records.empty() || !detail::read_record<false>(records.data(), records.data() + records.size(), first, time, delta))
+    return hash;
+  for (const Bytes part : {first.key, first.value}) {
+    const std::size_t sampled = std::min<std::size_t>(part.size(), 64);
+    if (sampled > 0) hash = mixed(hash, std::uint64_t{crc32c(part.first(sampled))} << 32 | crc32c(part.last(sampled)));
+    hash = mixed(hash, part.size());
+  }
+  return hash;
+}
 
 struct RefusedBatches : SentBatches {
   std::string topic;
@@ -40,6 +67,9 @@ class TooLargeRule : public Rule {
 
   void end_batch(const RecordsSeen& s, const BatchFacts& b, const Error&) override {
     if (s.via != Via::produce) return;
+    if (field_.bytes == 0) field_.first_record = hash_of_first_record(b.batch);
+    if (b.batch.codec != Codec::none && b.complete)
+      field_.uncompressed += static_cast<std::int64_t>(b.bytes.size() - b.batch.payload.size() + b.batch.uncompressed);
     field_.bytes += static_cast<std::int64_t>(b.bytes.size());
     field_.records += b.opened ? b.records : b.batch.count;
     field_.largest = std::max(field_.largest, b.largest_record);
@@ -58,15 +88,21 @@ class TooLargeRule : public Rule {
     if (const Conn* const c = desk_.conn(refused->first.conversation);
         c && c != &conn() && !c->is_ended() && conn().opened.time_ns < refused->first.at.time_ns)
       return;
-    if (sent.bytes >= refused->bytes) {
+    if (sent.first_record == refused->first_record && sent.records < refused->records) {
+      tell(&TooLargeRule::splits, *refused);
+      if (Stamp* const at = split_.get(mixed(key.first, key.second), room_)) *at = r.first;
+      refused_.erase(key);
+    } else if (sent.bytes >= refused->bytes) {
       refused->next_bytes = sent.bytes;
       refused->next = {conn().number, r.serial};
     } else if (refused->records > 1) {
-      if (sent.records < refused->records) {
-        tell(&TooLargeRule::splits, *refused);
-        if (Stamp* const at = split_.get(mixed(key.first, key.second), room_)) *at = r.first;
+      // The parts of another refused batch may come first, or the same records with better compression.
+      if (sent.first_record == refused->first_record) {
+        refused_.erase(key);
+      } else if (seconds_between(refused->first.at, r.first) >= split_seconds) {
+        tell(&TooLargeRule::too_large, *refused);
+        refused_.erase(key);
       }
-      refused_.erase(key);
     } else if (!refused->smaller) {
       refused->smaller = {conn().number, r.serial};
     }
@@ -89,7 +125,7 @@ class TooLargeRule : public Rule {
     if (refused) {
       refused->times += large;
       if (refused->next != request || (!large && a.error != 0)) return;
-      const bool may_split = refused->records > 1 && seconds_between(refused->first.at, a.at) < 5;
+      const bool may_split = refused->records > 1 && seconds_between(refused->first.at, a.at) < split_seconds;
       if (large && ++refused->retries < (may_split ? 16 : 2)) return;
       tell(&TooLargeRule::too_large, *refused);
       refused_.erase(key);
@@ -118,6 +154,8 @@ class TooLargeRule : public Rule {
   virtual void splits(const RefusedBatches&) {}
 
  private:
+  static constexpr double split_seconds = 5;  ///< A client that splits a batch does so within this time.
+
   /// By partition and client, since what comes next may come on another connection.
   using Key = std::pair<std::uint32_t, std::uint64_t>;
   [[nodiscard]] Key key_of(const model::Partition& p) const noexcept {

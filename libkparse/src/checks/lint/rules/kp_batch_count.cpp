@@ -41,11 +41,12 @@ KPARSE_RULE(BatchCount, Needs::message, .id = "KP-BATCH-COUNT", .severity = Seve
                 "declares a negative count. In a produced batch, a count of 0 is also invalid. Fetched batches that "
                 "compaction has emptied (0 records, no bytes) are reported as KP-COMPACTED, and malformed records "
                 "have their own rules.",
-            .why = "The broker rejects the batch with INVALID_RECORD (87), or consumers miss records.",
+            .why = "Readers that trust the count and readers that trust the bytes get different records.",
             .fix =
                 "Write the actual record count. Check whether a record was added or dropped after the header was "
                 "written.",
-            .example = "Batch at orders-0: batches[0].count is 3, but 2 records follow. Kafka refuses this batch.",
+            .example = "Batch at orders-0: batches[0].count is 3, but 2 records follow. The broker responded with "
+                       "INVALID_RECORD (87).",
             .sources = "KAFKA-5031; kafka#3156");
 
 }  // namespace kparse::lint::kp_batch_count

@@ -57,7 +57,8 @@ KPARSE_RULE(BatchLen, Needs::message, .id = "KP-BATCH-LEN", .severity = Severity
             .fix =
                 "Fix the length in the writer: it counts the bytes after the length field, which is 49 for a batch "
                 "without records.",
-            .example = "Batch at orders-0: batches[0].batchLength says 40 bytes, but its content has 71.",
+            .example = "Batch at orders-0: batches[0].batchLength says 40 bytes, but its content has 71. The broker "
+                       "responded with INVALID_RECORD (87).",
             .sources = "DefaultRecordBatch");
 
 }  // namespace kparse::lint::kp_batch_len

@@ -39,10 +39,10 @@ KPARSE_RULE(BatchLod, Needs::message, .id = "KP-BATCH-LOD", .severity = Severity
             .condition =
                 "In a produced batch, lastOffsetDelta + 1 differs from the record count. In a fetched batch, a "
                 "record's offsetDelta exceeds lastOffsetDelta.",
-            .why = "Offsets overlap or consumers skip records. Current brokers reject such a batch with "
-                   "INVALID_RECORD (87).",
+            .why = "The next batch's offsets follow from this field, so offsets overlap or consumers skip records.",
             .fix = "When producing, set lastOffsetDelta to the record count minus 1.",
-            .example = "Batch for orders-0: 2 records need lastOffsetDelta 1, but it is 0.",
+            .example = "Batch for orders-0: 2 records need lastOffsetDelta 1, but it is 0. The broker responded with "
+                       "INVALID_RECORD (87).",
             .sources = "sarama#1026; sarama#1032");
 
 }  // namespace kparse::lint::kp_batch_lod

@@ -46,7 +46,8 @@ KPARSE_RULE(BatchMagic, Needs::message, .id = "KP-BATCH-MAGIC", .severity = Seve
                 "This is not a Kafka record format: either the writer is wrong, or the reader is at the wrong "
                 "position.",
             .fix = "Write magic 2 at byte 16 of each batch, and check the length of any preceding batch.",
-            .example = "Batch at orders-0 has magic 3: only 0, 1 and 2 are valid.",
+            .example = "Batch at orders-0 has magic 3: only 0, 1 and 2 are valid. The broker responded with "
+                       "CORRUPT_MESSAGE (2).",
             .sources = "LegacyRecord; DefaultRecordBatch");
 
 }  // namespace kparse::lint::kp_batch_magic

@@ -78,10 +78,11 @@ KPARSE_RULE(CodecMismatch, WithContent{Needs::message},
             .condition =
                 "A batch is marked as compressed and its CRC is correct, but it cannot be decompressed: it contains "
                 "another codec's data, uncompressed records, or no valid stream.",
-            .why = "Consumers cannot get past this batch.",
+            .why = "The records cannot be read.",
             .fix = "In the producer, compress only the records, which follow the record count, with the codec that "
                    "the attributes name.",
-            .example = "Batch at orders-0 offset 0 is marked as zstd but contains zeros only. Kafka refuses this batch.",
+            .example = "Batch at orders-0 offset 0 is marked as zstd but contains zeros only. The broker responded "
+                       "with UNKNOWN_SERVER_ERROR (-1).",
             .sources = "kafkajs#911; kafkajs#971");
 
 }  // namespace kparse::lint::kp_codec_mismatch

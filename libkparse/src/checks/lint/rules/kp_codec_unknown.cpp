@@ -24,6 +24,8 @@ KPARSE_RULE(CodecUnknown, Needs::message, .id = "KP-CODEC-UNKNOWN", .severity = 
             .scope = RuleScope::batch, .condition = "The compression codec in a batch's attributes is 5, 6 or 7.",
             .why = "No reader can decompress the batch.",
             .fix = "Fix the codec in the attributes: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd.",
-            .example = "Batch at orders-0: compression codec 5 does not exist. Kafka refuses this batch.", .sources = "Kafka CompressionType");
+            .example = "Batch at orders-0: compression codec 5 does not exist. The broker responded with "
+                       "UNKNOWN_SERVER_ERROR (-1).",
+            .sources = "Kafka CompressionType");
 
 }  // namespace kparse::lint::kp_codec_unknown

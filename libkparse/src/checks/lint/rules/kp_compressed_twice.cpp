@@ -52,7 +52,9 @@ KPARSE_RULE(CompressedTwice, WithContent{Needs::message}, .id = "KP-COMPRESSED-T
             .fix =
                 "Fix or update the producer. One possible cause is a retry that compresses an already compressed "
                 "batch.",
-            .example = "Records produced to orders-0 are compressed twice: gzip inside gzip (magic 0).",
+            .example =
+                "Records produced to orders-0 are compressed twice: gzip inside gzip (magic 0). The broker "
+                "stored it.",
             .sources = "Kafka's message format: no nested compression");
 
 }  // namespace kparse::lint::kp_compressed_twice

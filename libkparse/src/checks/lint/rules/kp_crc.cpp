@@ -59,16 +59,16 @@ KPARSE_RULE(Crc, Needs::message, .id = "KP-CRC", .severity = Severity::error, .s
                 "end. Magic 0 and 1 use CRC-32 from the magic byte to the end, also for the messages inside a "
                 "compressed message. Only completely captured batches are checked. If a common mistake or a later "
                 "edit explains the value, the finding says so.",
-            .why =
-                "The bytes changed after the checksum was computed, or it was computed incorrectly. Brokers reject "
-                "the batch with CORRUPT_MESSAGE (2), and consumers stop at its offset.",
-            .fix = "In the writer, compute CRC-32C (CRC-32 for magic 0 and 1) last, over everything after the "
-                   "checksum field. If the writer is known to be correct, look for a proxy that edits batches, or "
-                   "failing memory or disks.",
-            .example =
-                "Batch at orders-0 offset 100: the checksum is 0xd97c4a65, but the computed value is 0x83db2e23 (it "
-                "matches if attribute bit 3 (LogAppendTime) is flipped: the header was edited after the checksum was "
-                "computed).",
+            .why = "The bytes changed after the checksum was computed, or it was computed incorrectly. No other rule "
+                   "judges the content of such a batch.",
+            .fix = "For a fetched batch, check the broker's disks and any proxy on the way, since brokers verify the "
+                   "checksum before they store a batch. If only some produced batches are affected, check proxies, "
+                   "network devices and memory. If all are, compute CRC-32C (CRC-32 for magic 0 and 1) last, over "
+                   "everything after the checksum field.",
+            .example = "Batch at orders-0 offset 100: the checksum is 0xd97c4a65, but the computed value is "
+                       "0x83db2e23 (it matches if attribute bit 3 (LogAppendTime) is flipped: the header was edited "
+                       "after the checksum was computed). Java's consumer stops at it, and librdkafka's reads it. It "
+                       "has offsets 100 to 101, so a consumer gets past it at offset 102.",
             .sources = "redpanda#5685; redpanda#27671; KAFKA-8722");
 
 }  // namespace kparse::lint::kp_crc

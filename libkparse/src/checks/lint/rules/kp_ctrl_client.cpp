@@ -21,9 +21,10 @@ class CtrlClient final : public BatchRule {
 
 KPARSE_RULE(CtrlClient, Needs::message, .id = "KP-CTRL-CLIENT", .severity = Severity::error, .scope = RuleScope::batch,
             .condition = "A produced batch has the control bit set.",
-            .why = "Only brokers write control batches. The broker rejects this one with INVALID_RECORD (87).",
+            .why = "Only brokers write control batches, and applications never see their records.",
             .fix = "Clear bit 5 of the batch attributes: it is reserved for the broker.",
-            .example = "10.0.0.2:50000 (\"billing\") sends a control batch to orders-0.",
+            .example = "10.0.0.2:50000 (\"billing\") sends a control batch to orders-0. The broker responded with "
+                       "INVALID_RECORD (87).",
             .sources = "DefaultRecordBatch; LogValidator");
 
 }  // namespace kparse::lint::kp_ctrl_client

@@ -14,6 +14,7 @@
 #include "checks/lint/text/subject.h"
 #include "checks/lint/text/telling.h"
 #include "model/cluster/partitions.h"
+#include "model/fate/fate_evidence.h"
 
 namespace kparse::lint::kp_dup_produce {
 namespace {
@@ -21,7 +22,7 @@ namespace {
 constexpr RuleOption options[] = {{"dup-minutes", 5, "min",
                                    "a batch repeated later than this is not treated as a retry"}};
 
-/// With a batch's own CRC this tells batches apart, also those of a client that doesn't compute one.
+/// With a batch's own CRC this tells batches apart, also if that has not been verified.
 Bytes beginning(Bytes payload) noexcept { return payload.first(std::min<std::size_t>(payload.size(), 1024)); }
 
 /// Of the records of a batch with magic 2 that has been read without an error, apart from their timestamps.
@@ -121,7 +122,7 @@ class DupProduce final : public GuaranteeRule<AdvertisedRule> {
   }
 
   void on_sent(const model::BatchSent& sent) {
-    if (sent.batch.producer_id >= 0 || !sent.write) return;
+    if (sent.batch.producer_id >= 0 || !sent.write || model::has_wrong_crc(sent.batch)) return;
     follow({exact_hash(sent.batch, sent.partition.number), sent.batch.count}, *sent.write, sent.partition, sent.exchange);
   }
 

@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "checks/lint/records/batch_rule.h"
 #include "checks/lint/errors/error_rule.h"
-#include "model/cluster/server_release.h"
 #include "model/cluster/partitions.h"
 #include "model/error_code.h"
 
 namespace kparse::lint::kp_err_refused {
 namespace {
 
-/// A broker that cannot convert record headers to a topic's old message format returns only UNKNOWN_SERVER_ERROR, so
-/// the advice for that code depends on what the refused batch held.
+/// UNKNOWN_SERVER_ERROR and INVALID_RECORD have several causes, so the advice names those that fit the refused batch.
 class ErrRefused final : public ErrorRule<Severity::error> {
  public:
   using ErrorRule::ErrorRule;
@@ -24,23 +22,34 @@ class ErrRefused final : public ErrorRule<Severity::error> {
     Sent& sent = sent_[*write];
     sent.readable = sent.readable && f.complete && sound(f.batch);
     sent.headers = sent.headers || f.largest_headers > 0;
+    sent.null_keys = sent.null_keys || f.null_keys > 0;
+    sent.compressed = sent.compressed || f.batch.codec != Codec::none;
   }
 
  private:
   struct Sent {
-    bool readable = true, headers = false;
+    bool readable = true, headers = false, null_keys = false, compressed = false;
   };
 
   std::string_view advice(const ErrorSeen& e, std::string_view usual) override {
-    const Response& response = *frames().response;
-    if (e.code != error_code::unknown_server_error || response.api_key != api_key::produce) return usual;
-    const Sent* const sent = refused(e);
+    const bool has_causes = e.code == error_code::unknown_server_error || e.code == error_code::invalid_record;
+    const Sent* const sent = has_causes && frames().response->api_key == api_key::produce ? refused(e) : nullptr;
     if (!sent || !sent->readable) return usual;
-    // Kafka 4.0 writes only message format 2.
-    if (!sent->headers || model::identify_server({.produce_version = response.request_version}).is_at_least("4.0"))
-      return "The broker hit an unexpected exception; see its log.";
-    return "The batch is readable and has record headers, which a broker refuses in this way if the topic's "
-           "message.format.version is older than 0.11. Check that setting, and see the broker's log for other causes.";
+    if (e.code == error_code::invalid_record)
+      return usual == error_advice(e.code)->without_guess_in("Produce") ? usual : why_invalid(*sent);
+    if (!sent->headers) return "The broker hit an unexpected exception; see its log.";
+    // Audience drops the second sentence for a newer broker.
+    return "The broker hit an unexpected exception; see its log. Before Kafka 4.0, record headers like those of this "
+           "batch cause it if the topic's message.format.version is older than 0.11.";
+  }
+
+  std::string_view why_invalid(const Sent& sent) {
+    causes_ = "The broker rejected the batch as invalid, although its records decode. Possible causes are ";
+    if (sent.null_keys) causes_ += "its null keys if the topic is compacted, ";
+    if (sent.compressed) causes_ += "a record above the topic's max.decompressed.message.bytes, ";
+    if (!sent.null_keys && !sent.compressed)
+      return "The broker rejected the batch as invalid, although its records decode and have keys. See its log.";
+    return causes_ += "and a server that validates records.";
   }
 
   const Sent* refused(const ErrorSeen& e) {
@@ -53,6 +62,7 @@ class ErrRefused final : public ErrorRule<Severity::error> {
 
   model::Partitions& partitions_ = model().part<model::Partitions>();
   model::PerWrite<Sent> sent_{model()};
+  std::string causes_;
 };
 
 }  // namespace

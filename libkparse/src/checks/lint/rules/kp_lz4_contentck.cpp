@@ -28,9 +28,11 @@ KPARSE_RULE(Lz4Contentck, WithContent{Needs::message},
             .scope = RuleScope::batch,
             .condition =
                 "An LZ4 frame has a content checksum or block checksums, and one of them does not match the data.",
-            .why = "The Java client does not verify the content checksum, so the corruption goes unnoticed.",
+            .why = "Readers that verify the checksum cannot decompress the batch, and others miss any damage.",
             .fix = "Check how the producer computes the LZ4 checksums (xxHash32), or leave them out. The batch's CRC "
                    "is correct, so the frame did not change on the way.",
-            .example = "orders-0 offset 0: LZ4 content checksum is wrong.", .sources = "KAFKA-20528; kafka#22162");
+            .example = "orders-0 offset 0: LZ4 content checksum is wrong. The broker stored it. Java's consumer reads"
+                       " it, and librdkafka's stops at it.",
+            .sources = "KAFKA-20528; kafka#22162");
 
 }  // namespace kparse::lint::kp_lz4_contentck

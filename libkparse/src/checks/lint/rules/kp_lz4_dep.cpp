@@ -30,10 +30,10 @@ class Lz4Dep final : public BatchRule {
 KPARSE_RULE(Lz4Dep, WithContent{Needs::message},
             .id = "KP-LZ4-DEP", .severity = Severity::error, .scope = RuleScope::batch,
             .condition = "An LZ4 frame has bit 5 of its FLG byte clear, which means that its blocks are linked.",
-            .why = "Kafka's Java code rejects linked blocks: the broker returns UNKNOWN_SERVER_ERROR (-1), and "
-                   "consumers throw an exception.",
+            .why = "Not every reader supports linked blocks.",
             .fix = "Write independent blocks (set bit 5 of FLG).",
-            .example = "10.0.0.2:50000 (\"billing\") writes LZ4 with linked blocks to orders.",
+            .example = "10.0.0.2:50000 (\"billing\") writes LZ4 with linked blocks to orders. The broker responded "
+                       "with UNKNOWN_SERVER_ERROR (-1).",
             .sources = "kafka-python#1476; pykafka#914");
 
 }  // namespace kparse::lint::kp_lz4_dep

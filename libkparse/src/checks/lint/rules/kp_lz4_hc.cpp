@@ -30,7 +30,8 @@ KPARSE_RULE(Lz4Hc, WithContent{Needs::message},
                 "descriptor. It must cover only the descriptor.",
             .why = "Readers reject such a frame. Kafka itself once made this mistake, and keeps it only for magic 0.",
             .fix = "Compute the checksum over the descriptor only.",
-            .example = "orders-0: LZ4 header checksum wrongly includes the magic number (1a, expected 82).",
+            .example = "orders-0: LZ4 header checksum wrongly includes the magic number (1a, expected 82). Java's "
+                       "consumer stops at it. It has offsets 100 to 101, so a consumer gets past it at offset 102.",
             .sources = "KIP-57; kafka-python#522; sarama#875");
 
 }  // namespace kparse::lint::kp_lz4_hc

@@ -16,7 +16,7 @@ class Lz4Size final : public BatchRule {
     if (!sizes) return;
     found(r, [&](Text& t, const Partition& at) {
       t << at << " offset " << b.base_offset << ": the LZ4 frame declares a content size of " << sizes->declared
-        << " bytes but holds " << sizes->actual << "; Java ignores this, but liblz4 rejects it.";
+        << " bytes but holds " << sizes->actual << "; Java ignores that field.";
     });
   }
 };
@@ -27,12 +27,12 @@ KPARSE_RULE(Lz4Size, WithContent{Needs::message}, .id = "KP-LZ4-SIZE", .severity
             .scope = RuleScope::batch,
             .condition = "An LZ4 frame is valid except that its header declares a wrong content size.",
             .why =
-                "Kafka's brokers and the Java client skip this field, so the batch is accepted. Consumers that "
-                "use liblz4, such as librdkafka, cannot decompress it.",
+                "Some readers check this field and others skip it, so a broker may store a batch that some "
+                "consumers cannot read.",
             .fix = "In the producer, write the size of the uncompressed records, or omit the content size.",
             .example =
-                "orders-0 offset 0: the LZ4 frame declares a content size of 99 bytes but holds 8; Java "
-                "ignores this, but liblz4 rejects it.",
+                "orders-0 offset 0: the LZ4 frame declares a content size of 99 bytes but holds 8; Java ignores "
+                "that field. The broker stored it. Java's consumer reads it, and librdkafka's stops at it.",
             .sources = "Kafka's Lz4BlockInputStream; LZ4 Frame Format");
 
 }  // namespace kparse::lint::kp_lz4_size

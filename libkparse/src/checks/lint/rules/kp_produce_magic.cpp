@@ -26,7 +26,8 @@ KPARSE_RULE(ProduceMagic, Needs::message, .id = "KP-PRODUCE-MAGIC", .severity = 
             .condition = "A Produce request of version 3 or later contains messages with magic 0 or 1.",
             .why = "The broker rejects it with INVALID_RECORD (87) or UNSUPPORTED_FOR_MESSAGE_FORMAT (43).",
             .fix = "Write record batches (magic 2). For brokers before 0.11, use Produce v2.",
-            .example = "Produce v7 to orders-0 has message format 1: v3 and later require format 2.",
+            .example = "Produce v7 to orders-0 has message format 1: v3 and later require format 2. The broker "
+                       "responded with INVALID_RECORD (87).",
             .sources = "ProduceRequest.validateRecords");
 
 }  // namespace kparse::lint::kp_produce_magic

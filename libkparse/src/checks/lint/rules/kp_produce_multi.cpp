@@ -63,7 +63,8 @@ KPARSE_RULE(ProduceMulti, Needs::message, .id = "KP-PRODUCE-MULTI", .severity = 
                 "wrong length or magic have their own rules.",
             .why = "The broker returns INVALID_RECORD (87). Old brokers assigned offsets to the first batch only.",
             .fix = "Send one batch per partition in each request.",
-            .example = "Produce v7 has 2 batches for orders-0: exactly one is allowed.",
+            .example = "Produce v7 has 2 batches for orders-0: exactly one is allowed. The broker responded with "
+                       "INVALID_RECORD (87).",
             .sources = "KAFKA-8428; kafka#6816");
 
 }  // namespace kparse::lint::kp_produce_multi

@@ -31,10 +31,10 @@ KPARSE_RULE(RecHdr, Needs::message, .id = "KP-REC-HDR", .severity = Severity::er
             .condition =
                 "A record's header count is negative or larger than its bytes could hold, or a header name has a "
                 "length that is negative or extends past the end of the record.",
-            .why = "The broker rejects the batch with INVALID_RECORD (87), and readers that do not validate it "
-                   "misread the rest.",
+            .why = "The headers cannot be read, and the record ends in the wrong place.",
             .fix = "Check the headers, and the lengths before them. The header count is a zigzag varint, 0 if there are none, and names must not be null.",
-            .example = "Record 0 of the batch at orders-0: the header count is -27. Kafka refuses this batch.",
+            .example = "Record 0 of the batch at orders-0: the header count is -27. The broker responded with "
+                       "INVALID_RECORD (87).",
             .sources = "kafka-ts#7; kafkajs#911");
 
 }  // namespace kparse::lint::kp_rec_hdr

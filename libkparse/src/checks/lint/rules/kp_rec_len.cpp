@@ -38,11 +38,11 @@ KPARSE_RULE(RecLen, WithContent{Needs::message},
                 "A record's length is negative, extends past the end of its batch, or differs from the size of its "
                 "fields. Faults in the headers are reported as KP-REC-HDR, and decompressed data that ends early as "
                 "KP-REC-TRUNC.",
-            .why = "Nothing after this record can be read. The broker rejects the batch with INVALID_RECORD (87). But if "
-                   "the batch is compressed and only its record lengths are wrong, the broker stores it, and consumers "
-                   "stop there.",
+            .why = "Readers find the next record by this length. A broker that keeps the compression does not "
+                   "compare it with the fields.",
             .fix = "Check how the writer encodes this record. Its length counts the bytes after the length field, but a wrong field within it gives the same finding.",
-            .example = "Batch at orders-0: batches[0].records[1].length says 40 bytes, but its content has 10. Kafka refuses this batch.",
+            .example = "Batch at orders-0: batches[0].records[1].length says 40 bytes, but its content has 10. The "
+                       "broker responded with INVALID_RECORD (87).",
             .sources = "KAFKA-13149; kafka#11080", .instead = instead);
 
 }  // namespace kparse::lint::kp_rec_len

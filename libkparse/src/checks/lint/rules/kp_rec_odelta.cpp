@@ -23,8 +23,10 @@ class RecOdelta final : public BatchRule {
 KPARSE_RULE(RecOdelta, Needs::message, .id = "KP-REC-ODELTA", .severity = Severity::error, .scope = RuleScope::record,
             .condition = "In a produced batch, a record's offsetDelta differs from its index. Reported once for each "
                          "batch.",
-            .why = "The broker rejects the batch or has to rewrite it, or the offsets come out wrong.",
+            .why = "The records get offsets that repeat, go back or belong to the next batch.",
             .fix = "Number the records of a batch 0, 1, 2, ...",
-            .example = "Record 1 of the batch for orders-0 has offsetDelta 0.", .sources = "sarama#1013; kop#1992");
+            .example = "Record 1 of the batch for orders-0 has offsetDelta 0. The broker stored it. Java's consumer "
+                       "misses records.",
+            .sources = "sarama#1013; kop#1992");
 
 }  // namespace kparse::lint::kp_rec_odelta

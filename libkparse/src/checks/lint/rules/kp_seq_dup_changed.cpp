@@ -22,7 +22,7 @@ class SeqDupChanged final : public Rule {
       t << "Producer " << b.batch.producer_id << " sent sequence " << b.batch.base_sequence << " to "
         << Partition{name, b.partition.number} << " again with different records";
       if (refusal) {
-        t << "; the broker had refused the earlier batch with " << refusal->name << ", so it can store this one.";
+        t << "; the broker had refused the earlier batch with " << refusal->name << ".";
       } else {
         t << "; they may be lost, because a broker that has the earlier batch acknowledges them without storing them.";
       }

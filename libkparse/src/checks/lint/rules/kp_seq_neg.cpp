@@ -23,9 +23,9 @@ class SeqNeg final : public BatchRule {
 
 KPARSE_RULE(SeqNeg, Needs::message, .id = "KP-SEQ-NEG", .severity = Severity::error, .scope = RuleScope::batch,
             .condition = "A produced batch has a producer id but a negative base sequence.",
-            .why = "The broker rejects the batch with INVALID_RECORD (87). Only its own transaction markers have "
-                   "sequence -1.",
+            .why = "Only a broker's own transaction markers have a producer id and sequence -1.",
             .fix = "Start an idempotent producer's sequence numbers at 0.",
-            .example = "Producer 74 on orders-0 sends baseSequence -1.", .sources = "ProducerStateManager");
+            .example = "Producer 74 on orders-0 sends baseSequence -1. The broker responded with INVALID_RECORD (87).",
+            .sources = "ProducerStateManager");
 
 }  // namespace kparse::lint::kp_seq_neg

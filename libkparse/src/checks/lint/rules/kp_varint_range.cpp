@@ -62,8 +62,7 @@ class VarintRange final : public Rule {
          .stable_cause = field_cause(subject(frames()), "records")},
         [&](Text& text) {
       text << "The varint for " << f.where << " is below -1" << HexContent{f.encoding, all}
-           << ". Write null as 01 (-1). Kafka "
-           << "stores such a batch, and Java reads null, but librdkafka's consumers get none of its records.";
+           << ". Write null as 01 (-1).";
     });
   }
 
@@ -92,7 +91,7 @@ KPARSE_RULE(VarintRange, Needs::message,
             .condition = "A varint takes more than 5 bytes for a 32-bit field or more than 10 for a 64-bit field "
                          "(timestamp deltas), or its value is out of range, as is a length below -1 in a record. In batches, the range is checked only in "
                          "the first two records, and after 4096 batches only in one batch in 16.",
-            .why = "The reader cannot continue, and most throw an exception. Only Java takes any negative length for null.",
+            .why = "Readers differ: some fail, and others drop the extra bits or take any negative length for null.",
             .fix = "Write standard varints: unsigned in message bodies and zig-zag in records. They have 32 bits, or "
                    "64 for timestamp deltas.",
             .example = "The varint for topics is too large for its type: ff ff ff ff ff 01.",

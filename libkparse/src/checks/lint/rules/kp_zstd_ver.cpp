@@ -37,7 +37,8 @@ KPARSE_RULE(ZstdVer, Needs::message, .id = "KP-ZSTD-VER", .severity = Severity::
             .why = "The producer is rejected with UNSUPPORTED_COMPRESSION_TYPE (76), and the consumer receives "
                    "nothing.",
             .fix = "Use Produce v7 and Fetch v10 or later, or another codec for that topic.",
-            .example = "Produce v3 with zstd on orders-0: zstd requires Produce v7 and Fetch v10.",
+            .example = "Produce v3 with zstd on orders-0: zstd requires Produce v7 and Fetch v10. The broker "
+                       "responded with UNSUPPORTED_COMPRESSION_TYPE (76).",
             .sources = "librdkafka#4951; KIP-110");
 
 }  // namespace kparse::lint::kp_zstd_ver
