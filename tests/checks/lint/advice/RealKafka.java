@@ -12,6 +12,7 @@ import org.apache.kafka.clients.producer.*;
 import org.apache.kafka.common.quota.*;
 import org.apache.kafka.common.serialization.*;
 import org.apache.kafka.common.utils.*;
+import org.apache.kafka.common.utils.internals.Exit;
 import org.apache.kafka.coordinator.group.GroupConfig;
 import org.apache.kafka.storage.internals.log.LogConfig;
 

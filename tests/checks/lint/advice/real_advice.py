@@ -34,7 +34,7 @@ ONE_LIBRARY = {"libraries.cpp": "librdkafka", "properties.cpp": "java"}
 REMOVED = {"message.format.version"}
 
 TOOLS = {
-    "kafka-configs": "kafka.admin.ConfigCommand",
+    "kafka-configs": "org.apache.kafka.tools.ConfigCommand",
     "kafka-reassign-partitions": "org.apache.kafka.tools.reassign.ReassignPartitionsCommand",
     "kafka-topics": "org.apache.kafka.tools.TopicCommand",
     "kafka-transactions": "org.apache.kafka.tools.TransactionsCommand",
