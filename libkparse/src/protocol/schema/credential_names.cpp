@@ -64,8 +64,17 @@ constexpr std::array<std::uint32_t, 32> last_two_letters = [] {
   return table;
 }();
 
+/// Likewise, for the starts of the secret words.
+constexpr std::array<std::uint32_t, 32> first_two_letters = [] {
+  std::array<std::uint32_t, 32> table{};
+  for (const std::string_view word : secret_config_words)
+    table[word[0] & 31] |= word[1] == '.' ? UINT32_MAX : 1U << (word[1] & 31);
+  return table;
+}();
+
 bool has_secret_word(std::string_view name, std::string_view value) noexcept {
-  for (; !name.empty(); name.remove_prefix(1)) {
+  for (; name.size() > 1; name.remove_prefix(1)) {
+    if ((first_two_letters[name[0] & 31] >> (name[1] & 31) & 1U) == 0) continue;
     for (const std::string_view word : secret_config_words) {
       const std::string_view found = spelling_at_start(name, word);
       // Loggers are named after classes. Elsewhere, "DEBUG" may be a poor password.
