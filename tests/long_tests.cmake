@@ -7,6 +7,9 @@ set(api_memory_test_slow OutOfMemory.EveryAllocationOfARun)
 set(api_memory_test_short ${api_memory_test_extended} ${api_memory_test_slow})
 set(diagnose_test_extended PlantedMistakes.AreNamedInMessages)
 set(diagnose_test_short ${diagnose_test_extended})
+list(APPEND diagnose_test_extended PlantedMistakes.AreNamedInPaddedBatches PlantedMistakes.AreNamedInPaddedMessages
+  RememberedMistakes.AreThoseOfAFullSearchInBatches RememberedMistakes.AreThoseOfAFullSearchInMessages
+  WrongIntegers.AreCorrectedAmongPaddedVarints)
 
 # For each of these, the comment names the shorter test of the same subject that is in "quick".
 set(api_test_extended

@@ -48,7 +48,8 @@ struct BatchCollector : RecordSink {
 /// Writes every field correctly, apart from the one that is named. "*" names all varints.
 class NaiveEncoder {
  public:
-  NaiveEncoder(std::string kind, std::string field) : kind_(std::move(kind)), field_(std::move(field)) {}
+  NaiveEncoder(std::string kind, std::string field, Padding padding = {})
+      : kind_(std::move(kind)), field_(std::move(field)), padding_(padding) {}
 
   [[nodiscard]] std::string batch(const GoldenBatch& b) const {
     std::string records;
@@ -89,7 +90,9 @@ class NaiveEncoder {
   [[nodiscard]] std::string number(std::string_view name, std::int64_t value) const {
     if (is("missing-field", name)) return "";
     if (is("width", name)) return big_endian(value, 4);
-    return is("not-zigzag", name) ? varint(static_cast<std::uint32_t>(value)) : signed_varint(value);
+    const bool is_length = !name.ends_with("Delta") && name != "records.headers";
+    return padded(is("not-zigzag", name) ? varint(static_cast<std::uint32_t>(value)) : signed_varint(value),
+                  is_length ? padding_.of_lengths : padding_.of_others);
   }
 
   [[nodiscard]] std::string data(std::string_view name, const OptionalText& bytes) const {
@@ -115,7 +118,7 @@ class NaiveEncoder {
     fields += is("swapped-fields", "records.value") ? headers(r) + content : content + headers(r);
     std::int64_t length = std::ssize(fields);
     if (is("counts-itself", "records.length"))
-      length += std::ssize(signed_varint(length + std::ssize(signed_varint(length))));
+      length += std::ssize(number("", length + std::ssize(number("", length))));
     return number("records.length", length) + fields;
   }
 
@@ -136,6 +139,7 @@ class NaiveEncoder {
   }
 
   std::string kind_, field_;
+  Padding padding_;
 };
 
 /// For v3 to v8, without a transactional id, with one topic and one partition.
@@ -144,11 +148,16 @@ inline std::string produce_body(const std::string& records) {
          big_endian(0, 4) + big_endian(std::ssize(records), 4) + records;
 }
 
+inline std::vector<diagnose::Diagnosis> diagnoses_of(const std::string& records, diagnose::Diagnoser& diagnoser) {
+  diagnoser.begin_message();
+  const std::string body = produce_body(records);
+  return diagnoser.batches_in(*find_message("ProduceRequest"), 3, view(body), view(body), {});
+}
+
 inline std::vector<diagnose::Diagnosis> diagnoses_of(const std::string& records) {
   diagnose::Diagnoser diagnoser;
   diagnoser.keep_corrected();
-  const std::string body = produce_body(records);
-  return diagnoser.batches_in(*find_message("ProduceRequest"), 3, view(body), view(body), {});
+  return diagnoses_of(records, diagnoser);
 }
 
 struct PlantedBatch {
@@ -157,7 +166,7 @@ struct PlantedBatch {
 };
 
 /// Calls `use` with each kind of mistake in each golden batch. Some of the results still decode.
-inline void each_planted_batch(const std::function<void(const PlantedBatch&)>& use) {
+inline void each_planted_batch(const std::function<void(const PlantedBatch&)>& use, Padding padding = {}) {
   std::vector<GoldenBatch> batches;
   each_vector("records.jsonl.gz", [&](const auto& line, const std::string& bytes) {
     if (line["group"] != "good" || line["outcome"] != "ok") return;
@@ -183,10 +192,10 @@ inline void each_planted_batch(const std::function<void(const PlantedBatch&)>& u
       {"block-length", {"records"}}};
   std::mt19937 random(57);  // NOLINT(cert-*): the test must be repeatable.
   for (const GoldenBatch& batch : batches) {
-    const std::string original = NaiveEncoder("", "").batch(batch);
+    const std::string original = NaiveEncoder("", "", padding).batch(batch);
     for (const auto& [kind, fields] : fields_by_kind) {
       const std::string& field = fields[random() % fields.size()];
-      use({kind, field, NaiveEncoder(kind, field).batch(batch), original});
+      use({kind, field, NaiveEncoder(kind, field, padding).batch(batch), original});
     }
   }
 }

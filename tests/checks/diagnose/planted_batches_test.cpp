@@ -42,15 +42,54 @@ TEST(Diagnosis, CorrectsTheBlockLengthOfALegacyMessage) {
   EXPECT_EQ(diagnoses_of(bytes).at(0).corrected, std::vector{right});
 }
 
-TEST(PlantedMistakes, AreNamedInBatches) {
+Score score_of_batches(Padding padding) {
   Score score;
-  each_planted_batch([&](const PlantedBatch& planted) {
-    const auto found = diagnoses_of(planted.bytes);
-    if (found.empty()) return;
-    score.add(planted.kind, planted.field == "*" ? "" : "batches." + planted.field, found[0]);
-    check_corrections(found[0], planted.bytes, is_one_valid_batch);
-  });
-  score.check(12);
+  each_planted_batch(
+      [&](const PlantedBatch& planted) {
+        const auto found = diagnoses_of(planted.bytes);
+        if (found.empty()) return;
+        score.add(planted.kind, planted.field == "*" ? "" : "batches." + planted.field, found[0]);
+        check_corrections(found[0], planted.bytes, is_one_valid_batch);
+      },
+      padding);
+  return score;
+}
+
+TEST(PlantedMistakes, AreNamedInBatches) { score_of_batches({}).check(12); }
+
+TEST(PlantedMistakes, AreNamedInPaddedBatches) {
+  const Score shortest = score_of_batches({});
+  for (const Padding padding : paddings) score_of_batches(padding).check_as_good_as(shortest);
+}
+
+/// One record with the key "k" and the value "value".
+std::string sealed_batch() {
+  const std::string header = big_endian(0, 12) + big_endian(-1, 4) + '\2' + big_endian(0, 26) + std::string(14, '\xff');
+  return NaiveEncoder("", "").batch({header + big_endian(1, 4), Codec::none, {{0, 0, "k", "value", {}}}});
+}
+
+TEST(Diagnosis, CorrectsAChecksumOnlyIfAKnownMistakeGivesIt) {
+  const std::string right = sealed_batch(), checked = right.substr(21);
+  const std::uint32_t crc = crc32c(view(checked));
+  const std::string zeroed = right.substr(0, 17) + big_endian(0, 4) + checked;
+  std::uint32_t from_zero = 0;
+  for (const char byte : checked) {
+    from_zero ^= static_cast<std::uint8_t>(byte);
+    for (int bit = 0; bit < 8; ++bit) from_zero = from_zero >> 1 ^ (from_zero % 2 == 0 ? 0 : 0x82f63b78U);
+  }
+  for (const std::uint32_t stored :
+       {0U, ~crc, __builtin_bswap32(crc), crc ^ 16, crc32(view(checked)), from_zero, ~from_zero, crc32c(view(zeroed)),
+        crc32c(view(zeroed).subspan(17)), crc32c(view(right).subspan(61))}) {
+    const auto found = diagnoses_of(std::string(right).replace(17, 4, big_endian(stored, 4)));
+    EXPECT_EQ(found.at(0).mistakes.at(0).expected, to_hex(view(right).subspan(17, 4))) << found[0].text();
+  }
+  // Here the stored checksum is right, and the value is not.
+  for (const char* value : {"valuE", "VALUE"}) {
+    const auto found = diagnoses_of(std::string(right).replace(right.find("value"), 5, value));
+    EXPECT_EQ(found.at(0).mistakes.at(0).kind, "crc");
+    EXPECT_EQ(found[0].mistakes[0].expected, "") << found[0].text();
+    EXPECT_TRUE(found[0].corrected.empty());
+  }
 }
 
 }  // namespace

@@ -21,6 +21,7 @@ struct Vector {
   const Message* message;
   int version;
   std::string body;
+  Padding padding = {};  ///< That of the body's varints, outside tagged fields.
 };
 
 inline const std::vector<Vector>& golden_messages() {
@@ -76,6 +77,7 @@ struct Spot {
   std::size_t prefix = 0;  ///< The size of its length.
   std::optional<std::int64_t> length = {};
   std::string_view successor = {};  ///< The bytes of the next field.
+  std::size_t padding = 0;          ///< The least size of its length, if that is a varint.
 
   [[nodiscard]] bool is_text() const {
     return field(row->node).type == Type::string && (element || !field(row->node).array);
@@ -113,8 +115,8 @@ inline std::vector<Spot> spots_of(const Vector& v, const Tree& tree) {
     const TreeNode* const parent = row.parent == TreeNode::none ? nullptr : &rows[row.parent];
     Spot spot{&row, parent != nullptr && parent->what == What::array, flexible,
               std::string_view(v.body).substr(row.offset, row.length)};
-    if (row.what == What::framing &&
-        (spot.element || spot.bytes != std::string(1, '\0') || row.offset + 1 != parent->offset + parent->length))
+    if (row.what == What::framing && (spot.element || spot.bytes != padded(varint(0), v.padding.of_others) ||
+                                      row.offset + row.length != parent->offset + parent->length))
       continue;
     if (row.what == What::array) {
       spot.prefix = rows[i + 1].length;
@@ -127,9 +129,22 @@ inline std::vector<Spot> spots_of(const Vector& v, const Tree& tree) {
       spot.length = -1;
     }
     if (spot.is_field()) spot.successor = successor_of(v, rows, i);
+    spot.padding = v.padding.of_lengths;
     spots.push_back(spot);
   }
   return spots;
+}
+
+inline Vector with_padding(const Vector& v, const Tree& tree, Padding padding) {
+  Vector result{v.message, v.version, v.body, padding};
+  const std::vector<Spot> spots = spots_of(v, tree);
+  for (auto s = spots.rbegin(); s != spots.rend(); ++s) {
+    const std::size_t size = s->is_tag_buffer() ? 1 : s->prefix, at = s->row->offset;
+    if (size > 0)
+      result.body.replace(at, size,
+                          padded(v.body.substr(at, size), s->length ? padding.of_lengths : padding.of_others));
+  }
+  return result;
 }
 
 inline Planted new_length(const Spot& s, bool possible, const std::function<std::string(std::int64_t)>& write) {
@@ -137,7 +152,7 @@ inline Planted new_length(const Spot& s, bool possible, const std::function<std:
 }
 
 inline std::string right_length(const Spot& s, std::int64_t n) {
-  return s.flexible ? varint(n + 1) : big_endian(n, s.prefix);
+  return s.flexible ? padded(varint(n + 1), s.padding) : big_endian(n, s.prefix);
 }
 
 inline Planted wrong_count(const Spot& s, unsigned random) {
@@ -171,9 +186,13 @@ inline std::vector<FieldMistake> field_mistakes() {
   using N = std::int64_t;
   return {
       {"zigzag", Reach::throughout,
-       [](auto& s, auto) { return new_length(s, s.flexible, [](N n) { return signed_varint(n + 1); }); }},
+       [](auto& s, auto) {
+         return new_length(s, s.flexible, [&](N n) { return padded(signed_varint(n + 1), s.padding); });
+       }},
       {"off-by-one", Reach::throughout,
-       [](auto& s, auto) { return new_length(s, s.flexible, [](N n) { return varint(std::max<N>(n, 0)); }); }},
+       [](auto& s, auto) {
+         return new_length(s, s.flexible, [&](N n) { return padded(varint(std::max<N>(n, 0)), s.padding); });
+       }},
       {"classic-length", Reach::throughout,
        [](auto& s, auto) {
          return new_length(s, s.flexible, [&](N n) { return big_endian(n, s.is_text() ? 2 : 4); });
@@ -211,7 +230,7 @@ inline std::vector<FieldMistake> field_mistakes() {
        }},
       {"missing-tag-buffer", Reach::throughout,
        [](auto& s, auto) {
-         return s.is_tag_buffer() ? Planted({0, 1, ""}) : std::nullopt;
+         return s.is_tag_buffer() ? Planted({0, s.bytes.size(), ""}) : std::nullopt;
        }},
       {"extra-tag-buffer", Reach::throughout,
        [](auto& s, auto) {
@@ -280,20 +299,28 @@ inline void plant_around_body(const Vector& v, std::mt19937& random, const UsePl
 }
 
 /// Calls `use` with each kind of mistake in one of every `one_in` golden messages. Some of the results still decode.
-inline void each_planted_message(unsigned one_in, const UsePlanted& use) {
-  std::mt19937 random(55);  // NOLINT(cert-*): the test must be repeatable.
+/// With a padding, only flexible versions are used, since the others have no varints.
+inline void each_planted_message(unsigned one_in, const UsePlanted& use, std::optional<Padding> padding = {},
+                                 int rounds = 1) {
+  std::mt19937 random(55), choice(58);  // NOLINT(cert-*): the test must be repeatable.
   ProgramSet programs(Interest::everything());
   Tree tree;
   const std::vector<FieldMistake> mistakes = field_mistakes();
-  for (const Vector& v : golden_messages()) {
-    if (v.body.size() > 2000 || random() % one_in != 0) continue;
+  for (Vector v : golden_messages()) {
+    if (v.body.size() > 2000 || (padding ? choice() : random()) % one_in != 0) continue;
+    if (padding && !v.message->flexible.has(v.version)) continue;
     ASSERT_FALSE(tree.fill(programs, {.message = v.message, .version = v.version}, view(v.body)));
+    if (padding) {
+      v = with_padding(v, tree, *padding);
+      ASSERT_FALSE(tree.fill(programs, {.message = v.message, .version = v.version}, view(v.body)));
+    }
     const std::vector<Spot> spots = spots_of(v, tree);
     const UsePlanted with_original = [&](PlantedMessage planted) {
       planted.original = message_bytes(v, v.body);
       use(planted);
     };
-    for (const FieldMistake& mistake : mistakes) plant_in_fields(v, spots, mistake, random, with_original);
+    for (int round = 0; round < rounds; ++round)
+      for (const FieldMistake& mistake : mistakes) plant_in_fields(v, spots, mistake, random, with_original);
     plant_around_body(v, random, with_original);
   }
 }

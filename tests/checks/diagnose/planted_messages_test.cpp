@@ -56,6 +56,25 @@ TEST(PlantedMistakes, AreNamedInMessages) {
   EXPECT_EQ(planted_apis.size(), apis().size());
 }
 
+TEST(PlantedMistakes, AreNamedInPaddedMessages) {
+  const auto score_with = [](Padding padding) {
+    Score score;
+    const UsePlanted add = [&](const PlantedMessage& planted) {
+      const diagnose::Diagnosis diagnosis = diagnosis_of({planted.message, planted.version, ""}, planted.bytes);
+      if (diagnosis.mistakes.empty()) return;
+      score.add(planted.kind, planted.field, diagnosis);
+      check_corrections(diagnosis, planted.bytes, [&](const std::string& corrected) {
+        return decodes_exactly(*planted.message, planted.version, corrected);
+      });
+    };
+    each_planted_message(20, add, padding);
+    return score;
+  };
+  const Score shortest = score_with({});
+  shortest.check_total();
+  for (const Padding padding : paddings) score_with(padding).check_as_good_as(shortest);
+}
+
 diagnose::Diagnosis diagnosis_of(std::string_view name, int version, std::string hex) {
   std::erase(hex, ' ');
   std::string body(hex.size() / 2, '\0');

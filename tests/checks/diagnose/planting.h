@@ -45,6 +45,21 @@ inline std::string signed_varint(std::int64_t value) {
   return varint(value < 0 ? 2 * ~bits + 1 : 2 * bits);
 }
 
+/// Encoders that reserve space for a varint fill it with bytes that add nothing. Kafka's ByteUtils reads those.
+struct Padding {
+  std::size_t of_lengths = 0, of_others = 0;  ///< The least number of bytes.
+};
+/// Every varint at the full width of an int32, and only the lengths at two bytes.
+inline constexpr Padding paddings[] = {{5, 5}, {2, 0}};
+
+inline std::string padded(std::string varint, std::size_t width) {
+  while (varint.size() < width) {
+    varint.back() = static_cast<char>(varint.back() | 0x80);
+    varint += '\0';
+  }
+  return varint;
+}
+
 inline std::int64_t code_points(std::string_view utf8) {
   return std::count_if(utf8.begin(), utf8.end(), [](char c) { return (c & 0xc0) != 0x80; });
 }
@@ -133,6 +148,13 @@ class Score {
     print("all", all_);
     EXPECT_LT(all_.wrong, 0.02 * all_.planted);
     EXPECT_GE(all_.named, 0.9 * all_.planted);
+  }
+
+  /// The two scores are of the same mistakes, but some break only one form of the bytes.
+  void check_as_good_as(const Score& other) const {
+    check_total();
+    EXPECT_GE(all_.named / all_.planted, other.all_.named / other.all_.planted - 0.01);
+    EXPECT_LE(all_.wrong / all_.planted, other.all_.wrong / other.all_.planted + 0.01);
   }
 
  private:

@@ -39,6 +39,10 @@ TEST(DiagnoseHeaderSet, NamesTheMistakeInTermsOfTheSet) {
                {"01 046964 00", "not-zigzag", "headers", 0, 1, "02"},
                {"0001 046964 00", "width", "headers", 0, 2, "02"},
                {"02 026964 0568656c6c6f", "not-zigzag", "headers[0].key", 1, 1, "04"},
+               // Padded varints, which are no mistake.
+               {"00000001 84006964 8a0068656c6c6f", "width", "headers", 0, 4, "02"},
+               {"02 84808080006964 858080800068656c6c6f", "not-zigzag", "headers[0].value", 8, 5, "0a"},
+               {"8a00 84006964 8a0068656c6c6f 84006964 8000 84006964 8000", "wrong-count", "headers", 0, 2, "06"},
                {"", "missing-field", "headers", 0, 0, "00"}};
   for (const auto& planted : cases) {
     SCOPED_TRACE(planted.hex);

@@ -37,9 +37,9 @@ std::string leb128(std::int64_t n) {
 std::int64_t folded(std::int64_t n) { return n < 0 ? -2 * n - 1 : 2 * n; }
 
 /// The last two write only lengths and counts.
-std::vector<Write> wrong_ways() {
-  return {[](std::int64_t n) { return varint(static_cast<std::uint32_t>(n)); },
-          [](std::int64_t n) { return varint(static_cast<std::uint64_t>(n)); },
+std::vector<Write> wrong_ways(std::size_t width) {
+  return {[=](std::int64_t n) { return padded(varint(static_cast<std::uint32_t>(n)), width); },
+          [=](std::int64_t n) { return padded(varint(static_cast<std::uint64_t>(n)), width); },
           [](std::int64_t n) { return big_endian(n, 2); },
           [](std::int64_t n) { return big_endian(n, 4); },
           [](std::int64_t n) { return big_endian(n, 8); },
@@ -47,10 +47,10 @@ std::vector<Write> wrong_ways() {
           [](std::int64_t n) { return big_endian(folded(n), 4); },
           [](std::int64_t n) { return highest_bits_first(signed_varint(n)); },
           [](std::int64_t n) { return with_inverted_high_bits(signed_varint(n)); },
-          [](std::int64_t n) { return signed_varint(folded(n)); },
+          [=](std::int64_t n) { return padded(signed_varint(folded(n)), width); },
           leb128,
-          [](std::int64_t n) { return varint(static_cast<std::uint64_t>(n + 1)); },
-          [](std::int64_t n) { return signed_varint(n + 1); }};
+          [=](std::int64_t n) { return padded(varint(static_cast<std::uint64_t>(n + 1)), width); },
+          [=](std::int64_t n) { return padded(signed_varint(n + 1), width); }};
 }
 
 std::string write_batch(const std::vector<GoldenRecord>& records, const Encoder& write,
@@ -104,28 +104,37 @@ bool has_contents(const std::string& batch, const std::vector<GoldenRecord>& mea
          });
 }
 
-Encoder right_encoder() {
+std::size_t width_of(std::size_t integer, Padding padding) {
+  return integer == time_delta || integer == offset || integer == count ? padding.of_others : padding.of_lengths;
+}
+
+Encoder right_encoder(Padding padding = {}) {
   Encoder encoder;
-  encoder.fill(signed_varint);
+  for (std::size_t integer = 0; integer < integers; ++integer)
+    encoder.at(integer) = [=](std::int64_t n) { return padded(signed_varint(n), width_of(integer, padding)); };
   return encoder;
 }
 
-TEST(WrongIntegers, UpToThreeAreCorrected) {
+/// At most one in `wrong_one_in` may be blamed on another field.
+void check_up_to_three(Padding padding, std::size_t wrong_one_in) {
   std::mt19937 random(1);  // NOLINT(cert-msc32-c,cert-msc51-cpp): the test must be repeatable
-  const std::vector<Write> ways = wrong_ways();
   const std::array<std::string, integers> fields = {"length", "timestampDelta", "offsetDelta", "key",
                                                     "value",  "headers",        "headers.key", "headers.value"};
   const std::regex indexes(R"(\[\d+\])");
   std::size_t corrected_all = 0, corrected_some = 0, unexplained = 0, wrong = 0;
   for (std::size_t round = 0; round < 1500; ++round) {
     const std::vector<GoldenRecord> records = some_records(random);
-    Encoder encoder = right_encoder();
+    Encoder encoder = right_encoder(padding);
     ASSERT_TRUE(diagnoses_of(write_batch(records, encoder)).empty());
     std::set<std::string> planted;
+    std::string ways_used;
     for (std::size_t n = 0; n <= round % 3; ++n) {
       const std::size_t integer = random() % integers;
       planted.insert("batches.records." + fields.at(integer));
-      encoder.at(integer) = ways.at(random() % (ways.size() - (integer < key ? 2 : 0)));
+      const std::vector<Write> ways = wrong_ways(width_of(integer, padding));
+      const std::size_t way = random() % (ways.size() - (integer < key ? 2 : 0));
+      encoder.at(integer) = ways.at(way);
+      ways_used += ' ' + fields.at(integer) + ':' + std::to_string(way);
     }
     const auto found = diagnoses_of(write_batch(records, encoder));
     if (found.empty()) continue;  // The bytes are legal, if not what was meant.
@@ -133,6 +142,8 @@ TEST(WrongIntegers, UpToThreeAreCorrected) {
         found[0].corrected, [&](const std::string& corrected) { return has_contents(corrected, records); });
     // A second wrong encoding may leave legal bytes, such as an empty value for null.
     const bool is_planted = planted.contains(std::regex_replace(found[0].mistakes.at(0).field, indexes, ""));
+    if (!is_right && std::getenv("KPARSE_SHOW_MISSES") != nullptr)
+      std::printf("missed%s | %s\n", ways_used.c_str(), found[0].text().c_str());
     if (is_right) {
       ++corrected_all;
     } else if (!found[0].is_explained()) {
@@ -145,7 +156,23 @@ TEST(WrongIntegers, UpToThreeAreCorrected) {
               wrong);
   EXPECT_GT(corrected_all, 1200U);
   EXPECT_LE(corrected_some + unexplained, corrected_all / 40);
-  EXPECT_LE(wrong, corrected_all / 200);
+  EXPECT_LE(wrong, corrected_all / wrong_one_in);
+}
+
+TEST(WrongIntegers, UpToThreeAreCorrected) { check_up_to_three({}, 200); }
+
+TEST(WrongIntegers, AreCorrectedAmongPaddedVarints) {
+  // The rest of a padded varint is a varint too, so more of these bytes have a second reading.
+  for (const Padding padding : paddings) check_up_to_three(padding, 100);
+}
+
+TEST(WrongIntegers, AByteIsNamedOnceADeltaOutgrowsIt) {
+  const std::vector<GoldenRecord> records = {{0, 0, "order-0", "first", {}}, {70, 1, "order-1", "second", {}}};
+  Encoder encoder = right_encoder();
+  encoder[time_delta] = [](std::int64_t n) { return big_endian(folded(n), 1); };
+  const auto found = diagnoses_of(write_batch(records, encoder));
+  EXPECT_EQ(found.at(0).mistakes.at(0).kind, "width");
+  EXPECT_EQ(found[0].corrected, std::vector{write_batch(records, right_encoder())});
 }
 
 TEST(WrongIntegers, AreNotBlamedForAnotherOrderOfFields) {

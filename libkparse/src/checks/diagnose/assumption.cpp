@@ -1,7 +1,34 @@
 // SPDX-License-Identifier: MIT
 #include "checks/diagnose/assumption.h"
 
+#include "base/support/ascii.h"
+#include "kparse/varint.h"
+
 namespace kparse::diagnose {
+
+std::string encoded(std::int64_t value, const Encoding& encoding) {
+  auto bits = static_cast<std::uint64_t>(value) + static_cast<std::uint64_t>(std::int64_t{encoding.bias});
+  std::string bytes;
+  if (encoding.format == Encoding::Format::fixed) {
+    for (int shift = 8 * encoding.width - 8; shift >= 0; shift -= 8)
+      bytes += static_cast<char>(shift < 64 ? bits >> shift : 0);
+    return bytes;
+  }
+  if (encoding.format == Encoding::Format::zigzag_varint) bits = bits << 1 ^ (0 - (bits >> 63));
+  for (; bits >= 0x80; bits >>= 7) bytes += static_cast<char>(bits | 0x80);
+  return bytes += static_cast<char>(bits);
+}
+
+std::size_t longest_varint(const Encoding& encoding) noexcept { return encoding.width <= 4 ? 5 : max_varlong_bytes; }
+
+bool is_written_as(Bytes written, std::string_view right, const Encoding& encoding) noexcept {
+  if (written.size() <= right.size() || encoding.format == Encoding::Format::fixed) return text(written) == right;
+  const std::uint8_t* const end = written.data() + written.size();
+  const Bytes shortest = bytes_of(right);
+  std::uint64_t bits = 0, right_bits = 0;
+  return written.size() <= longest_varint(encoding) && read_uvarlong(written.data(), end, bits) == end &&
+         read_uvarlong(shortest.data(), shortest.data() + shortest.size(), right_bits) != nullptr && bits == right_bits;
+}
 
 bool can_occur(Form form, int parameter, const Site& site) noexcept {
   using Format = Encoding::Format;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 #include "checks/diagnose/record_integers.h"
@@ -18,6 +19,12 @@ struct Encoding {
   std::int8_t bias = 0;    ///< It is added to the value before it is written.
   bool little_endian = false;
 };
+
+[[nodiscard]] std::string encoded(std::int64_t value, const Encoding& encoding);
+/// In bytes.
+[[nodiscard]] std::size_t longest_varint(const Encoding& encoding) noexcept;
+/// Whether `written` is `right`, which is in this encoding, or a padded form of it. Kafka accepts padded varints.
+[[nodiscard]] bool is_written_as(Bytes written, std::string_view right, const Encoding& encoding) noexcept;
 
 enum class Role : std::uint8_t {
   value,    ///< A number, a boolean or a UUID.

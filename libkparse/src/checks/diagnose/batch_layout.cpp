@@ -101,7 +101,7 @@ void read_end(Probe& probe, BatchField id, Groups group) {
   const Site site{.id = static_cast<std::uint32_t>(id), .role = Role::end, .group = group};
   if (probe.enter(site) != Form::extra_tags) return;
   const std::size_t start = probe.position();
-  if (probe.require(text(probe.take(1)) == std::string_view("\0", 1))) probe.edit(site, Form::extra_tags, start);
+  if (probe.require(probe.plain_varint() == 0)) probe.edit(site, Form::extra_tags, start);
 }
 
 std::int64_t named_number(Probe& probe, std::string_view name, const Site& site) {
@@ -130,7 +130,9 @@ void read_headers(Probe& probe) {
   }
 }
 
-void read_record(Probe& probe, std::int64_t index, bool has_gaps) {
+/// Returns its timestamp delta.
+std::int64_t read_record(Probe& probe, std::int64_t index, bool has_gaps) {
+  std::int64_t time_delta = 0;
   const Probe::Step step(probe, "records", index);
   Probe::Region region;
   {
@@ -143,7 +145,7 @@ void read_record(Probe& probe, std::int64_t index, bool has_gaps) {
       attributes.group = 0;
       probe.expect(probe.number(attributes) == 0);
     } else if (id == BatchField::timestamp_delta) {
-      const std::int64_t delta = probe.number(varint_site(id, Role::value, group::values, 8));
+      const std::int64_t delta = time_delta = probe.number(varint_site(id, Role::value, group::values, 8));
       // Any bytes can pass for a timestamp, but the base timestamp is that of the first record.
       const bool deviates =
           probe.assumption().integers[static_cast<std::size_t>(RecordInteger::timestamp_delta)] != nullptr;
@@ -162,6 +164,7 @@ void read_record(Probe& probe, std::int64_t index, bool has_gaps) {
   });
   read_end(probe, BatchField::end, group::top_tags);
   probe.end_region(region);
+  return time_delta;
 }
 
 /// The fields of a batch between its length and its records.
@@ -180,6 +183,14 @@ class BatchHeader {
   [[nodiscard]] std::int64_t get(BatchField id) const noexcept { return values_[static_cast<std::size_t>(id)]; }
   [[nodiscard]] Codec codec() const noexcept {
     return static_cast<Codec>(get(BatchField::attributes) & batch_format::compression_bits);
+  }
+  [[nodiscard]] RecordBounds bounds() const noexcept {
+    using enum BatchField;
+    // Some encoders leave maxTimestamp at -1 or at the base timestamp, and with LogAppendTime it is the broker's.
+    const bool is_computed = get(base_timestamp) >= 0 && get(max_timestamp) > get(base_timestamp) &&
+                             (get(attributes) & batch_format::timestamp_type_bit) == 0;
+    return {get(count), get(last_offset_delta) >= get(count),
+            is_computed ? get(max_timestamp) - get(base_timestamp) : INT64_MAX};
   }
   /// Where the bytes that the checksum covers begin.
   [[nodiscard]] std::size_t checked_from() const noexcept { return checked_from_; }
@@ -212,15 +223,18 @@ bool may_follow_batch(Bytes rest) noexcept {
 
 }  // namespace
 
-void read_record_list(Probe& probe, std::int64_t count, bool has_gaps) {
-  probe.require(count >= 0 && probe.has_room_for(count));
-  for (std::int64_t index = 0; index < count && probe.ok(); ++index) {
+void read_record_list(Probe& probe, const RecordBounds& bounds) {
+  probe.require(bounds.count >= 0 && probe.has_room_for(bounds.count));
+  std::int64_t largest_delta = 0;
+  for (std::int64_t index = 0; index < bounds.count && probe.ok(); ++index) {
     probe.begin_element(static_cast<std::uint32_t>(BatchField::count));
-    read_record(probe, index, has_gaps);
+    ++probe.reading().records;
+    largest_delta = std::max(largest_delta, read_record(probe, index, bounds.has_gaps));
   }
+  probe.doubt(probe.ok() && largest_delta > bounds.largest_time_delta);
 }
 
-void BatchSubject::read_payload(Probe& probe, Codec codec, std::int64_t count, bool has_gaps) {
+void BatchSubject::read_payload(Probe& probe, Codec codec, const RecordBounds& bounds) {
   const std::size_t start = probe.position();
   const Bytes payload = probe.take(probe.rest().size());
   if (payload.data() != payload_.data() || payload.size() != payload_.size() || codec != codec_) {
@@ -235,7 +249,7 @@ void BatchSubject::read_payload(Probe& probe, Codec codec, std::int64_t count, b
     probe.require(false);
     return;
   }
-  probe.inside(start, *opened_, [&] { read_record_list(probe, count, has_gaps); });
+  probe.inside(start, *opened_, [&] { read_record_list(probe, bounds); });
 }
 
 void BatchSubject::read(Probe& probe) {
@@ -253,11 +267,10 @@ void BatchSubject::read(Probe& probe) {
   const BatchHeader header(probe);
   const auto crc = static_cast<std::uint32_t>(header.get(BatchField::crc));
   const std::size_t checked_from = header.checked_from();
-  const std::int64_t count = header.get(BatchField::count);
+  const RecordBounds bounds = header.bounds();
   const Codec codec = header.codec();
-  if (!probe.expect(count > 0)) return;
-  const bool has_gaps = header.get(BatchField::last_offset_delta) >= count;
-  codec == Codec::none ? read_record_list(probe, count, has_gaps) : read_payload(probe, codec, count, has_gaps);
+  if (!probe.expect(bounds.count > 0)) return;
+  codec == Codec::none ? read_record_list(probe, bounds) : read_payload(probe, codec, bounds);
   probe.end_region(region);
   if (!probe.ok()) return;
 
@@ -270,6 +283,11 @@ void BatchSubject::read(Probe& probe) {
   const bool confirmed = probe.spend(checked.size() / 256) && crc32c(checked) == crc;
   probe.doubt(!confirmed);
   reading.fits = (confirmed || before_checksum) && (confirmed || may_follow_batch(probe.rest()));
+}
+
+// The checksum must confirm a later mistake, and only lengths in characters move the end of the checked bytes.
+bool BatchSubject::may_begin_at(Form form, const Site& site) const noexcept {
+  return !is_altered_ || form == Form::characters || site.id <= static_cast<std::uint32_t>(BatchField::attributes);
 }
 
 bool BatchSubject::is_corrected_by(std::string& corrected, const Reading& reading) {

@@ -210,7 +210,7 @@ class Containers {
     if (!content || content->empty()) return false;
     Probe probe(*content, {}, decompressor_.steps(), {});
     if (batch_.magic == 2) {
-      read_record_list(probe, count);
+      read_record_list(probe, {.count = count});
     } else {
       // Messages of the older formats: an offset, a size, a checksum and the magic byte.
       while (!probe.rest().empty() && probe.spend(1) &&

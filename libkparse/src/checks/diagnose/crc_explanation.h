@@ -27,13 +27,18 @@ class CrcExplanation {
 
   [[nodiscard]] std::uint32_t computed() const noexcept { return crc(range_); }
 
-  /// "" when nothing fits. Cost: some twenty checksums of the batch.
-  [[nodiscard]] std::string text() {
+  struct Cause {
+    std::string text;            ///< Empty if nothing fits.
+    bool data_is_right = false;  ///< The mistake is in the checksum, so the computed one corrects it.
+  };
+
+  /// Cost: some twenty checksums of the batch.
+  [[nodiscard]] Cause cause() {
     work_.assign(range_.begin(), range_.end());
-    for (const auto way : {&CrcExplanation::other_kind, &CrcExplanation::other_range, &CrcExplanation::edited,
-                           &CrcExplanation::one_bit, &CrcExplanation::zeros})
-      if (std::string s = (this->*way)(); !s.empty()) return s;
-    return {};
+    for (const auto way : {&CrcExplanation::other_kind, &CrcExplanation::other_range, &CrcExplanation::edited})
+      if (std::string s = (this->*way)(); !s.empty()) return {std::move(s), true};
+    const std::string damage = one_bit();
+    return {damage.empty() ? zeros() : damage};
   }
 
  private:
@@ -41,9 +46,13 @@ class CrcExplanation {
 
   std::string other_kind() {
     const std::uint32_t right = crc(range_);
-    if (stored_ == 0) return "no checksum was written";
+    if (stored_ == 0) return "the field may never have been filled in";
     if (__builtin_bswap32(right) == stored_) return "it is the correct value with its bytes reversed";
     if (~right == stored_) return "it is the correct value without the final inversion";
+    if (std::popcount(stored_ ^ right) == 1) return "one bit of the checksum field is flipped";
+    // The initial value changes a CRC by what depends only on the number of bytes.
+    const std::uint32_t from_zero = right ^ crc(std::vector<std::uint8_t>(range_.size()));
+    if (stored_ == from_zero || stored_ == ~from_zero) return "it matches if the CRC starts at 0 instead of 0xffffffff";
     if (legacy_ && crc32c(range_) == stored_)
       return "it is the CRC-32C of the same bytes, but legacy messages use CRC-32";
     if (!legacy_ && crc32(range_) == stored_) return "it is the CRC-32 of the same bytes, but batches use CRC-32C";
@@ -66,8 +75,13 @@ class CrcExplanation {
         {batch_format::batch_length.at, end, "it matches if the range starts at the length field"},
         {0, end, "it matches if the range is the whole batch"},
     };
+    // A writer whose range includes the checksum field has not filled it in yet.
+    std::vector<std::uint8_t> unsealed(entry_.begin(), entry_.end());
+    std::fill_n(unsealed.begin() + static_cast<std::ptrdiff_t>(crc_at_), 4, 0);
     for (const Range& r : ranges)
-      if (r.from < r.to && r.to <= end && fits(entry_.subspan(r.from, r.to - r.from))) return std::string(r.text);
+      if (r.from < r.to && r.to <= end && fits(Bytes(unsealed).subspan(r.from, r.to - r.from))) return std::string(r.text);
+    if (!legacy_ && end > batch_format::header_size && fits(entry_.subspan(batch_format::header_size)))
+      return "it matches if the range is only the records";
     if (rest_.size() >= end + 4 && fits(rest_.subspan(from_, end + 4 - from_)))
       return "it matches if the range ends 4 bytes past the batch";
     if (!legacy_) {
@@ -137,7 +151,6 @@ class CrcExplanation {
   std::string one_bit() {
     constexpr std::size_t most = 16u << 20;
     const std::uint32_t change = stored_ ^ crc(range_);
-    if (std::popcount(change) == 1) return "one bit of the checksum field is flipped";
     const std::uint32_t polynomial = legacy_ ? 0xedb88320u : 0x82f63b78u;
     std::uint32_t r = polynomial;
     for (std::size_t at = range_.size(); at > 0 && range_.size() <= most; --at) {

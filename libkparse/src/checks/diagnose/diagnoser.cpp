@@ -2,12 +2,15 @@
 #include "checks/diagnose/diagnoser.h"
 
 #include <algorithm>
+#include <bit>
+#include <initializer_list>
 #include <tuple>
 #include <utility>
 
 #include "checks/diagnose/containers.h"
 #include "checks/diagnose/crc_explanation.h"
 #include "checks/diagnose/excerpt.h"
+#include "checks/diagnose/memory.h"
 #include "checks/diagnose/secret_bytes.h"
 #include "checks/diagnose/verify.h"
 #include "checks/diagnose/wording.h"
@@ -20,9 +23,14 @@ namespace {
 constexpr std::size_t size_field = 4, max_other_fields = 8;
 
 /// Reading again with paths costs no more than the search did, so it has steps of its own.
-Reading trace(Subject& subject, const Assumption& assumption, bool lenient = false) {
+Reading trace(Subject& subject, const Assumption& assumption) {
   std::uint64_t steps = 2 * Diagnoser::steps_of_message;
-  return read_with(subject, assumption, steps, {.trace = true, .lenient = lenient});
+  return read_with(subject, assumption, steps, {.trace = true});
+}
+
+Reading trace_failure(Subject& subject, bool lenient) {
+  std::uint64_t steps = 2 * Diagnoser::steps_of_message;
+  return read_with(subject, {}, steps, {.trace = true, .traces_stop = true, .lenient = lenient});
 }
 
 /// Traces the candidate's best fit last, so that the subject is left with that reading.
@@ -141,7 +149,7 @@ void add_message_mistake(Diagnosis& result, const MessageBytes& input, MessageSu
 /// Empty if the bytes are no known message, or a right one.
 Diagnosis unexplained_message(Diagnosis result, const MessageBytes& input, MessageSubject& subject, bool searched) {
   // The decoder reads past a null that is not allowed, and then only the strict reading stops there.
-  Reading reading = trace(subject, {}, result.error.code != Code::badValue);
+  Reading reading = trace_failure(subject, result.error.code != Code::badValue);
   if (subject.message() == nullptr || (reading.fits && input.message == nullptr)) return {};
   result.message = subject.message();
   result.version = subject.version();
@@ -160,29 +168,104 @@ Diagnosis unexplained_message(Diagnosis result, const MessageBytes& input, Messa
   return result;
 }
 
+std::uint64_t hash_of(std::initializer_list<std::uint64_t> values) noexcept {
+  std::uint64_t hash = 0;
+  for (const std::uint64_t value : values) hash = (std::rotl(hash, 23) ^ value) * 0x9e3779b97f4a7c15U + 1;
+  return hash;
+}
+
+template <class... Numbers>
+std::uint64_t symptom_of(Subject& subject, Numbers... failure) {
+  std::uint64_t steps = 2 * Diagnoser::steps_of_message;
+  const Reading as_it_is = read_with(subject, {}, steps);
+  // An encoder's mistake usually shows in the first record, and damage in any.
+  return hash_of({as_it_is.last_field, as_it_is.decodes, as_it_is.records > 1, static_cast<std::uint64_t>(failure)...});
+}
+
+std::uint64_t symptom_of_message(MessageSubject& subject, const MessageBytes& input, const Error& error) {
+  constexpr std::uint64_t longest_field = 16;
+  const std::uint64_t surplus =
+      error.code == Code::surplus ? std::min<std::uint64_t>(error.have, longest_field + 1) : 0;
+  return symptom_of(subject, input.message->root, input.version, input.start, error.code, error.node, surplus);
+}
+
+std::uint64_t symptom_of_batch(BatchSubject& subject, const Batch* batch, const Error& error) {
+  if (batch == nullptr) return symptom_of(subject);
+  // Wrong framing shows in the first bytes of a payload.
+  const bool fails_at_start = error.limit == Limit::payload && error.offset < 32;
+  return symptom_of(subject, batch->magic, batch->codec, batch->readable, batch->crc_valid, error.code, error.limit,
+                    fails_at_start);
+}
+
 }  // namespace
 
-/// Lends the steps that are left, and takes back the rest.
-class Diagnoser::Steps {
+/// One diagnosis: it asks the memory, lends the search the steps that it may have, and reports back to the memory.
+class Diagnoser::Inquiry {
  public:
-  explicit Steps(Diagnoser& of, bool is_malformed = true) noexcept
-      : of_(of), is_malformed_(is_malformed), lent_(std::min(of.run_steps_, of.message_steps_)), left(lent_) {}
-  Steps(const Steps&) = delete;
-  Steps& operator=(const Steps&) = delete;
-  ~Steps() {
-    of_.run_steps_ -= lent_ - left;
-    of_.message_steps_ -= lent_ - left;
-    of_.cut_short_ += left == 0 && is_malformed_ ? 1 : 0;
+  /// Without a symptom, the memory is not used.
+  Inquiry(Diagnoser& of, std::optional<std::uint64_t> symptom, bool is_malformed = true)
+      : of_(of), is_malformed_(is_malformed) {
+    if (!symptom || !of.sender_) return;
+    if (!of.memory_) of.memory_ = std::make_unique<Memory>();
+    key_ = {*symptom, *of.sender_};
   }
-  [[nodiscard]] bool had_none() const noexcept { return lent_ == 0; }
+
+  [[nodiscard]] std::vector<Candidate> recall(Subject& subject) {
+    return key_ ? of_.memory_->recall(*key_, subject, of_.learns_, is_scarce()) : std::vector<Candidate>();
+  }
+
+  /// Call it before any search, with the size of the subject in bytes.
+  void begin_search(std::size_t size) {
+    if (learns()) {
+      // This keeps the cost of damage in proportion to that of decoding it.
+      const std::uint64_t earned = 32 + size / 128;
+      of_.run_steps_ = std::min(steps_of_run, of_.run_steps_ + earned);
+      if (!of_.memory_->allows_search(*key_, earned, is_scarce())) return;
+    }
+    const bool is_known = key_ && of_.memory_->knows_container(*key_);
+    left_ = lent_ = is_known ? of_.message_steps_ : std::min(of_.run_steps_, of_.message_steps_);
+  }
+
+  [[nodiscard]] std::optional<ContainerMistake> find_container(const Batch& batch, Bytes bytes) {
+    if (left_ == 0) return std::nullopt;
+    std::optional<ContainerMistake> found = find_container_mistake(batch, bytes, of_.scratch_, left_);
+    if (!found) return found;
+    // This search is a few decompressions, so repeating it must not use up the run's steps.
+    if (learns()) of_.memory_->add_container(*key_);
+    end_search(!key_);
+    return found;
+  }
+
+  /// `subject` is null if there is nothing to search but the container. It ends the search.
+  [[nodiscard]] std::vector<Candidate> search(Subject* subject) {
+    Found found = subject != nullptr && left_ > 0 ? diagnose::search(*subject, left_) : Found();
+    if (learns() && lent_ > 0) {
+      if (found.candidates.empty()) {
+        of_.memory_->add_failure(*key_, lent_ - left_);
+      } else {
+        of_.memory_->add_explanation(*key_, found.explanation, lent_ - left_);
+      }
+    }
+    end_search(true);
+    return std::move(found.candidates);
+  }
+
+  [[nodiscard]] bool was_thorough() const noexcept { return left_ > 0; }
 
  private:
+  [[nodiscard]] bool is_scarce() const noexcept { return of_.run_steps_ < steps_of_run / 2; }
+  [[nodiscard]] bool learns() const noexcept { return key_ && of_.learns_; }
+
+  void end_search(bool charges_run) noexcept {
+    if (charges_run) of_.run_steps_ -= std::min(of_.run_steps_, lent_ - left_);
+    of_.message_steps_ -= lent_ - left_;
+    of_.cut_short_ += left_ == 0 && is_malformed_ ? 1 : 0;
+  }
+
   Diagnoser& of_;
   bool is_malformed_;
-  std::uint64_t lent_;
-
- public:
-  std::uint64_t left;
+  std::optional<Memory::Key> key_;
+  std::uint64_t lent_ = 0, left_ = 0;
 };
 
 Habit habit_of(const Message& message, int version, Bytes body, std::size_t surplus) noexcept {
@@ -203,6 +286,7 @@ Habit habit_of(const Message& message, int version, Bytes body, std::size_t surp
 }
 
 Diagnoser::Diagnoser() : programs_(Interest::everything()) {}
+Diagnoser::~Diagnoser() = default;
 
 void Diagnoser::begin_message() noexcept { message_steps_ = steps_of_message; }
 
@@ -226,14 +310,22 @@ Diagnosis Diagnoser::message(const MessageBytes& input) {
     if (header) result.error.offset += header_at + *header;
     decodes = header && !result.error;
   }
-  // A message that the end of its stream cuts off counts as malformed only once a mistake is found.
-  Steps steps(*this, input.extent != Extent::cut);
   MessageSubject subject(input, programs_);
+  // Other bytes may be no message at all, so their failures say nothing about later ones.
+  const bool is_remembered = sender_ && input.extent == Extent::whole && input.message != nullptr;
+  // A message that the end of its stream cuts off counts as malformed only once a mistake is found.
+  Inquiry inquiry(*this, is_remembered ? std::optional(symptom_of_message(subject, input, result.error)) : std::nullopt,
+                  input.extent != Extent::cut);
   const Reading as_it_is = result.only_surplus ? read_as_it_is(subject) : Reading();
   const Bytes surplus = input.bytes.last(result.only_surplus ? static_cast<std::size_t>(result.error.have) : 0);
   const bool plausible = result.only_surplus && as_it_is.oddities == 0;
   const bool merely_padded = plausible && !holds_data(surplus);
-  std::vector<Candidate> candidates = search(subject, steps.left);
+  std::vector<Candidate> candidates = inquiry.recall(subject);
+  const bool is_recalled = !candidates.empty();
+  if (!is_recalled) {
+    inquiry.begin_search(input.bytes.size());
+    candidates = inquiry.search(&subject);
+  }
   const bool appended = candidates.empty() ? merely_padded : plausible && candidates.front().front().only_trims;
   const bool accepted = (appended || merely_padded) && sized && input.message->kind == Kind::request &&
                         drop_changes_of_values(candidates, as_it_is, surplus);
@@ -241,7 +333,7 @@ Diagnosis Diagnoser::message(const MessageBytes& input) {
   for (Candidate& candidate : candidates) add_message_mistake(result, input, subject, candidate, keeps_corrected_);
   if (!result.mistakes.empty()) return result;
   if (input.extent != Extent::whole) return {};
-  return unexplained_message(std::move(result), input, subject, steps.left > 0);
+  return unexplained_message(std::move(result), input, subject, is_recalled || inquiry.was_thorough());
 }
 
 Diagnosis Diagnoser::frame(const Frame& frame, MessageBytes input, Bytes body, bool header_whole, bool lossy) {
@@ -289,44 +381,51 @@ Diagnosis Diagnoser::unframed(const NotAFrame& bytes, MessageBytes due) {
 Diagnosis Diagnoser::batch(const BatchBytes& input, const Batch* batch, const Error& error) {
   const bool unopened = error.code == Code::tooLarge || error.code == Code::tooDense || error.code == Code::redacted;
   if (unopened || (batch != nullptr && batch->draft)) return {};
-  Steps steps(*this);
-  if (steps.had_none()) return {};
   const std::size_t secret_from = input.secret ? 0 : SIZE_MAX;
   const Source outer{input.message, input.hidden, secret_from};
   const auto batch_at = static_cast<std::size_t>(input.records.data() - input.message.data());
   const bool sound = batch != nullptr && batch->readable && (batch->crc_valid || !batch->crc_checked);
+  const bool is_altered = batch != nullptr && batch->readable && batch->magic == 2 && !sound;
+  BatchSubject subject(input.records, input.index, scratch_, is_altered);
+  Inquiry inquiry(*this, sender_ ? std::optional(symptom_of_batch(subject, batch, error)) : std::nullopt);
   Diagnosis result;
-  if (const auto found = sound ? find_container_mistake(*batch, input.records, scratch_, steps.left) : std::nullopt) {
-    Mistake& mistake = result.mistakes.emplace_back();
-    mistake.kind = found->kind;
-    mistake.message = found->message;
-    mistake.field = "batches[" + std::to_string(input.index) + "]." + std::string(found->field);
-    mistake.count = 1;
-    locate(mistake, outer, batch_at + found->offset, found->length, found->right);
-    if (keeps_corrected_) result.corrected.push_back(found->corrected);
-    return result;
+  std::vector<Candidate> candidates = inquiry.recall(subject);
+  const bool is_legacy = sound && batch->magic < 2;
+  if (candidates.empty()) {
+    inquiry.begin_search(sound ? batch->payload.size() : 0);
+    if (const auto found = sound ? inquiry.find_container(*batch, input.records) : std::nullopt) {
+      Mistake& mistake = result.mistakes.emplace_back();
+      mistake.kind = found->kind;
+      mistake.message = found->message;
+      mistake.field = "batches[" + std::to_string(input.index) + "]." + std::string(found->field);
+      mistake.count = 1;
+      locate(mistake, outer, batch_at + found->offset, found->length, found->right);
+      if (keeps_corrected_) result.corrected.push_back(found->corrected);
+      return result;
+    }
+    subject.forget_decompressed();
+    candidates = inquiry.search(is_legacy ? nullptr : &subject);
   }
-  if (sound && batch->magic < 2) return {};
+  if (is_legacy) return {};
 
-  BatchSubject subject(input.records, input.index, scratch_);
   const auto locate_edit = [&](Mistake& mistake, const Edit& edit) {
     locate(mistake, edit.decompressed ? Source{subject.decompressed(), 0, secret_from} : outer,
            edit.offset + (edit.decompressed ? 0 : batch_at), edit.length, edit.right);
   };
-  for (Candidate& candidate : search(subject, steps.left)) {
+  for (Candidate& candidate : candidates) {
     Mistake mistake = mistake_of(subject, candidate);
     mistake.message = clause_of(candidate, nullptr, 2);
     locate_edit(mistake, candidate.front().reading.first);
     if (add_once(result, std::move(mistake)) && keeps_corrected_) keep_correction(result, subject, candidate.front());
   }
   if (!result.mistakes.empty() || !sound) return result;
-  Edit stop = trace(subject, {}, true).stop;
+  Edit stop = trace_failure(subject, true).stop;
   if (error.limit == Limit::payload) {  // The codec has failed.
     stop = {};
     stop.path = "batches[" + std::to_string(input.index) + "].records";
     stop.offset = static_cast<std::size_t>(batch->payload.data() - input.records.data());
   }
-  locate_edit(result.mistakes.emplace_back(unexplained(stop, {}, input.secret, steps.left > 0)), stop);
+  locate_edit(result.mistakes.emplace_back(unexplained(stop, {}, input.secret, inquiry.was_thorough())), stop);
   return result;
 }
 
@@ -335,15 +434,13 @@ Diagnosis Diagnoser::checksum(const BatchBytes& input, const Batch& batch, std::
   CrcExplanation explanation(input.records, size, batch.magic < 2, largest_time);
   Diagnosis result;
   Mistake& mistake = result.mistakes.emplace_back();
-  std::string why, right;
-  if (Steps steps(*this); !steps.had_none()) {
-    steps.left -= std::min<std::uint64_t>(steps.left, 64 + size);
-    why = explanation.text();
-    // Another checksum does not correct a batch whose records are damaged too.
-    if (std::string corrected(text(input.records.first(size))); corrects_batch(input.records, corrected)) {
-      right = encoded(explanation.computed(), {});
-      if (keeps_corrected_) result.corrected.push_back(std::move(corrected));
-    }
+  const auto [why, data_is_right] = explanation.cause();
+  std::string right;
+  // Another checksum does not correct a batch whose records do not decode.
+  if (std::string corrected;
+      data_is_right && corrects_batch(input.records, corrected = text(input.records.first(size)))) {
+    right = encoded(explanation.computed(), {});
+    if (keeps_corrected_) result.corrected.push_back(std::move(corrected));
   }
   const auto hex = [](std::uint32_t crc) { return "0x" + to_hex(bytes_of(encoded(crc, {}))); };
   mistake.message = "the checksum is " + hex(batch.crc) + ", but the computed value is " + hex(explanation.computed()) +

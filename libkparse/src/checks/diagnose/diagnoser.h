@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -71,6 +72,8 @@ struct Diagnosis {
   [[nodiscard]] std::string sentence() const { return subject() + ": " + text(); }
 };
 
+class Memory;
+
 /// For one thread and one run. Its functions throw std::bad_alloc, and nothing else.
 class Diagnoser {
  public:
@@ -78,11 +81,17 @@ class Diagnoser {
   static constexpr std::uint64_t steps_of_message = 2'000'000, steps_of_run = 200'000'000;
 
   Diagnoser();
+  Diagnoser(const Diagnoser&) = delete;
+  Diagnoser& operator=(const Diagnoser&) = delete;
+  ~Diagnoser();
 
   /// For a viewer, which must show the same for a message however often it is opened.
   void begin_run() noexcept { run_steps_ = steps_of_run; }
   /// The calls that follow share the steps of one message.
   void begin_message() noexcept;
+  /// Turns on the memory of earlier searches (memory.h) for the calls that follow. `sender` is any number that tells
+  /// connections apart. Unless `learns`, the memory is only read.
+  void set_sender(std::uint64_t sender, bool learns = true) noexcept { sender_ = sender, learns_ = learns; }
   /// MessageBytes::followed for request() and response().
   void set_followed(bool followed) noexcept { followed_ = followed; }
   /// Fills Diagnosis::corrected, which costs a copy of the bytes for each mistake.
@@ -102,20 +111,23 @@ class Diagnoser {
   /// For a batch with an error, and for the end of a field that should be a whole batch. `batch` is null then.
   /// In message formats 0 and 1, only codec and checksum mistakes are explained.
   [[nodiscard]] Diagnosis batch(const BatchBytes& input, const Batch* batch, const Error& error);
-  /// For a readable batch with a wrong checksum. `largest_time` is that of its records.
+  /// For a readable batch with a wrong checksum. `largest_time` is that of its records. There is a correction only if
+  /// a known mistake gives the stored value, since otherwise the checksum may be right and the data damaged.
   [[nodiscard]] Diagnosis checksum(const BatchBytes& input, const Batch& batch, std::int64_t largest_time);
   /// One for each broken batch of a message that decodes, up to 16. `content` is what follows the size field.
   [[nodiscard]] std::vector<Diagnosis> batches_in(const Message& message, int version, Bytes content, Bytes body,
                                                   const RecordOptions& options);
 
  private:
-  class Steps;
+  class Inquiry;
   [[nodiscard]] bool fails(const Message& message, int version, Bytes body, Diagnosis& result);
   [[nodiscard]] Diagnosis frame(const Frame& frame, MessageBytes input, Bytes body, bool header_whole, bool lossy);
 
   ProgramSet programs_;
   Scratch scratch_;
-  bool followed_ = true, keeps_corrected_ = false;
+  std::unique_ptr<Memory> memory_;
+  std::optional<std::uint64_t> sender_;
+  bool followed_ = true, keeps_corrected_ = false, learns_ = true;
   std::uint64_t run_steps_ = steps_of_run, message_steps_ = steps_of_message, cut_short_ = 0;
 };
 

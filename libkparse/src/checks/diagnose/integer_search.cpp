@@ -4,6 +4,7 @@
 #include "checks/diagnose/integer_search.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -95,7 +96,10 @@ class IntegerSearch {
 
   /// Several encodings write small numbers alike. Such fits are no rivals, since they give the same records.
   void keep(Fit fit) {
-    const auto plausibility = [](const Fit& of) { return std::pair(of.reading.oddities, of.reading.magnitude); };
+    const auto plausibility = [](const Fit& of) {
+      // Padding is rare, but an encoder that pads some integers probably pads the others too.
+      return std::tuple(of.reading.oddities, of.reading.padded > 0, of.reading.magnitude, ~of.reading.padded);
+    };
     const auto rarity = [](const Fit& of) {
       return std::pair(distinct_in(of.assumption.integers), rarity_of(of.assumption.integers));
     };
@@ -118,9 +122,18 @@ class IntegerSearch {
 }  // namespace
 
 std::optional<Fit> search_integers(Subject& subject, std::uint64_t& steps) {
+  if (!subject.may_begin_at(Form::integers, {.id = UINT32_MAX})) return std::nullopt;
   // Records that decode can often be read in other ways too, as when only their compression is at fault.
   if (const Reading as_is = read_with(subject, {}, steps); as_is.fits || as_is.decodes) return std::nullopt;
   return IntegerSearch(subject, steps).run();
+}
+
+std::optional<Fit> fit_of_integers(Subject& subject, const IntegerEncodings& encodings, std::uint64_t& steps) {
+  Reading reading = read_with(subject, assuming(encodings), steps);
+  for (std::size_t i = 0; i < encodings.size(); ++i)
+    if (encodings[i] != nullptr && reading.deviates[i] == 0) return std::nullopt;
+  if (!reading.fits || !has_evidence(encodings, reading)) return std::nullopt;
+  return Fit{assuming(encodings), std::move(reading)};
 }
 
 }  // namespace kparse::diagnose

@@ -13,4 +13,8 @@ namespace kparse::diagnose {
 /// different records.
 [[nodiscard]] std::optional<Fit> search_integers(Subject& subject, std::uint64_t& steps);
 
+/// The fit of encodings that search_integers() has found in other bytes. Nothing unless each of them shows in these.
+[[nodiscard]] std::optional<Fit> fit_of_integers(Subject& subject, const IntegerEncodings& encodings,
+                                                 std::uint64_t& steps);
+
 }  // namespace kparse::diagnose

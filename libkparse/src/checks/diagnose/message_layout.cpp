@@ -133,10 +133,9 @@ class StructReader {
     const Site end{.id = node, .role = Role::end, .group = tags};
     if (probe_.enter(end) != Form::extra_tags) return;
     const std::size_t start = probe_.position();
-    const Bytes count = probe_.take(1);
+    const std::int64_t count = probe_.plain_varint();
     // Only another version can have tagged fields to write.
-    if (probe_.ok() && probe_.require(count[0] == 0 || (written_ != version_ && count[0] < 0x80)))
-      tagged_fields(node, count[0]);
+    if (probe_.require(count == 0 || (written_ != version_ && count < 0x80))) tagged_fields(node, count);
     probe_.edit(end, Form::extra_tags, start);
   }
 

@@ -53,19 +53,6 @@ std::optional<std::int64_t> skip_header_part(Bytes& bytes) noexcept {
 
 }  // namespace
 
-std::string encoded(std::int64_t value, const Encoding& encoding) {
-  auto bits = static_cast<std::uint64_t>(value) + static_cast<std::uint64_t>(std::int64_t{encoding.bias});
-  std::string bytes;
-  if (encoding.format == Format::fixed) {
-    for (int shift = 8 * encoding.width - 8; shift >= 0; shift -= 8)
-      bytes += static_cast<char>(shift < 64 ? bits >> shift : 0);
-    return bytes;
-  }
-  if (encoding.format == Format::zigzag_varint) bits = bits << 1 ^ (0 - (bits >> 63));
-  for (; bits >= 0x80; bits >>= 7) bytes += static_cast<char>(bits | 0x80);
-  return bytes += static_cast<char>(bits);
-}
-
 Probe::Step::Step(Probe& probe, std::string_view name, std::int64_t index) noexcept : probe_(probe) {
   if (probe.depth_ < probe.path_.size()) probe.path_[probe.depth_] = {name, index};
   ++probe.depth_;
@@ -134,10 +121,11 @@ Form Probe::enter(const Site& site) {
   if (!spend(1)) return Form::none;
   const Form form = form_at(site);
   ++occurrence_;
+  reading_.last_field = field_key(site);
   if (site.record_integer != RecordInteger::none)
     reading_.reached[static_cast<std::size_t>(site.record_integer)] = occurrence_;
   if (options_.sites != nullptr) options_.sites->push_back(site);
-  if (options_.trace && site.role != Role::absent && spend(1)) reading_.stop = edit_at(site, form, at_);
+  if (options_.traces_stop && site.role != Role::absent && spend(1)) reading_.stop = edit_at(site, form, at_);
   if (form != Form::extra_bytes) return form;
   skip_extra_bytes(site);
   return Form::none;
@@ -198,7 +186,10 @@ std::int64_t Probe::read(const Encoding& encoding) noexcept {
   if (next == nullptr && left.size() < max_varlong_bytes) take(left.size() + 1);
   if (!require(next != nullptr)) return 0;
   const Bytes bytes = take(static_cast<std::uint64_t>(next - left.data()));
-  expect(bytes.size() == 1 || bytes.back() != 0);
+  if (bytes.size() > 1 && bytes.back() == 0) {
+    ++reading_.padded;
+    expect(bytes.size() <= longest_varint(encoding));
+  }
   auto value = static_cast<std::int64_t>(bits);
   if (encoding.format == Format::zigzag_varint) {
     value = zigzag(bits);
@@ -268,7 +259,7 @@ void Probe::correct_number(const Site& site, Form form, std::size_t start, std::
   const std::string right = encoded(foreign_null ? 0 : value, site.encoding);
   if (form == Form::none) {
     if (options_.splices != nullptr) options_.splices->replace(start, at_ - start, right);
-  } else if (right != text(bytes_.subspan(start, at_ - start))) {
+  } else if (!is_written_as(bytes_.subspan(start, at_ - start), right, site.encoding)) {
     edit(site, form, start, right);
     if (form != Form::integers) return;
     std::uint32_t& first = reading_.deviates[static_cast<std::size_t>(site.record_integer)];
@@ -282,11 +273,33 @@ std::int64_t Probe::deviating_integer(const Site& site) noexcept {
   const ReadInteger read = read_integer(encoding, rest()).value_or(ReadInteger());
   require(read.size > 0 && (site.encoding.width == 8 || std::in_range<std::int32_t>(read.value)));
   take(read.size);
+  reading_.padded += read.is_padded ? 1 : 0;
   return read.value;
+}
+
+/// An encoder that pads an integer does so in every record, whereas misread bytes look padded here and there.
+void Probe::check_padding(const Site& site, std::size_t size, bool is_padded, std::int64_t value) {
+  if (site.record_integer == RecordInteger::none || size == 0) return;
+  // A length that is too large may take the first bytes of a padded varint, and leave the rest to be read as 0.
+  if (const std::size_t width = std::ranges::max(longest_padded_); value == 0 && size < width && width > 2) {
+    const Bytes whole = bytes_.first(at_).last(std::min(width, at_));
+    doubt(whole.front() >= 0x80 && std::ranges::count(whole.subspan(1), 0x80) == std::ssize(whole) - 2);
+  }
+  // Null and empty often have a branch of their own.
+  if (!is_padded && value <= 0) return;
+  std::size_t& longest = longest_padded_[static_cast<std::size_t>(site.record_integer)];
+  std::size_t& shortest = shortest_unpadded_[static_cast<std::size_t>(site.record_integer)];
+  if (is_padded) {
+    longest = std::max(longest, size);
+  } else if (shortest == 0 || size < shortest) {
+    shortest = size;
+  }
+  doubt_record(shortest > 0 && shortest < longest);
 }
 
 std::int64_t Probe::number(const Site& site, Form form) {
   const std::size_t start = at_;
+  const std::uint64_t padded_before = reading_.padded;
   std::int64_t value = site.default_value;
   if (const auto meant = form == Form::null_marker ? wrong_null(site) : std::nullopt) {
     value = *meant;
@@ -313,6 +326,7 @@ std::int64_t Probe::number(const Site& site, Form form) {
   if (form == Form::negative_length && written < 0) value = bytes_of_header_key();
   if ((form == Form::any_size || form == Form::missing) && site.holds_batches) value = bytes_of_batches(written);
   if (!ok()) return 0;
+  check_padding(site, at_ - start, reading_.padded > padded_before, written);
   const bool is_first = reading_.edits == 0;
   correct_number(site, form, start, value);
   if (value != written && is_first) reading_.first.written = written, reading_.first.value = value;
@@ -320,7 +334,10 @@ std::int64_t Probe::number(const Site& site, Form form) {
     reading_.lengths = (reading_.lengths + static_cast<std::uint64_t>(value) + 2) * 0x9e3779b97f4a7c15U;
   if (site.integer) {
     doubt(!is_plausible(site.mark, value));
-    reading_.magnitude += (std::bit_width(static_cast<std::uint64_t>(value < 0 ? ~value : value)) + 7U) / 8U;
+    const std::uint64_t bytes = (std::bit_width(static_cast<std::uint64_t>(value < 0 ? ~value : value)) + 7U) / 8U;
+    reading_.magnitude += bytes;
+    const std::uint64_t rough_size = value < 0 ? 16 + bytes : value == 1 ? 15 : bytes;
+    reading_.sizes[(std::uint64_t{field_key(site)} << 5 | rough_size) * 0x9e3779b97f4a7c15U >> 55] = true;
   }
   return value;
 }
@@ -408,8 +425,12 @@ void Probe::end_region(Region& region) {
   if (!ok()) return;
   const auto used = static_cast<std::int64_t>(at_ - region.start);
   Edit& edit = region.edit;
-  if (Splices* const splices = options_.splices)
-    splices->revise(region.splice, encoded(used + splices->growth_after(region.splice), edit.site.encoding));
+  if (Splices* const splices = options_.splices) {
+    const std::string right = encoded(used + splices->growth_after(region.splice), edit.site.encoding);
+    const Bytes written = bytes_.subspan(edit.offset, edit.length);
+    splices->revise(region.splice,
+                    is_written_as(written, right, edit.site.encoding) ? std::string(text(written)) : right);
+  }
   if (region.size) {
     if (!require(*region.size == used || *region.size + static_cast<std::int64_t>(deficit_ - region.deficit) == used) &&
         options_.trace)

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <array>
+#include <bitset>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -40,6 +41,9 @@ struct Reading {
   std::uint64_t edits = 0;          ///< The places that have the mistake.
   std::uint64_t oddities = 0;       ///< Implausible values.
   std::uint64_t magnitude = 0;      ///< The significant bytes of all numbers. Misaligned numbers are large.
+  std::uint64_t padded = 0;         ///< Varints with more bytes than their values need.
+  std::uint64_t records = 0;        ///< Those that were begun.
+  std::uint32_t last_field = 0;     ///< The field_key() of the last site.
   std::size_t end = 0;
   std::size_t position = 0;          ///< The bytes that were read.
   std::int32_t elements = 0;         ///< Under `open_count`: the elements that were begun.
@@ -49,12 +53,15 @@ struct Reading {
   IntegerSites reached = {};         ///< The last site of each integer.
   IntegerSites deviates = {};        ///< Under Form::integers: the first site whose bytes are wrong.
   std::uint64_t lengths = 0;         ///< A hash of the lengths and counts in records.
+  /// Which fields have had numbers of which rough sizes. The mistakes that fit by chance depend on those.
+  std::bitset<512> sizes;
 };
 
 class Probe {
  public:
   struct Options {
     bool trace = false;
+    bool traces_stop = false;            ///< Also set Reading::stop, which builds a path for every site.
     bool lenient = false;                ///< Accept what the decoder accepts.
     std::vector<Site>* sites = nullptr;  ///< It gets every site that is reached.
     Splices* splices = nullptr;          ///< It gets every edit, and the sizes that change with them.
@@ -102,6 +109,8 @@ class Probe {
   std::int64_t number(const Site& site);
   /// A length and that many bytes. Nothing for null.
   std::optional<Bytes> counted(const Site& site);
+  /// An unsigned varint that belongs to no site.
+  std::int64_t plain_varint() noexcept { return read({Encoding::Format::unsigned_varint}); }
   Region begin_region(const Site& site);
   void end_region(Region& region);
   Bytes take(std::uint64_t size) noexcept;
@@ -159,6 +168,7 @@ class Probe {
   [[nodiscard]] Edit edit_at(const Site& site, Form form, std::size_t offset) const;
   std::int64_t read(const Encoding& encoding) noexcept;
   std::int64_t number(const Site& site, Form form);
+  void check_padding(const Site& site, std::size_t size, bool is_padded, std::int64_t value);
   std::optional<std::int64_t> wrong_null(const Site& site) noexcept;
   std::int64_t true_count(const Site& site, std::int64_t written);
   void correct_number(const Site& site, Form form, std::size_t start, std::int64_t value);
@@ -182,10 +192,10 @@ class Probe {
   std::optional<std::uint32_t> open_array_;
   std::array<Name, 32> path_;
   std::size_t depth_ = 0;
+  /// For each RecordInteger: the size of its longest padded varint, and of its shortest other one. 0 for none.
+  std::array<std::size_t, record_integer_count> longest_padded_ = {}, shortest_unpadded_ = {};
   Shift shift_ = Shift::none;
   bool failed_ = false, decompressed_ = false, open_ended_ = false;
 };
-
-[[nodiscard]] std::string encoded(std::int64_t value, const Encoding& encoding);
 
 }  // namespace kparse::diagnose

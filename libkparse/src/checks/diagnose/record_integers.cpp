@@ -35,6 +35,7 @@ constexpr IntegerEncoding integer_encodings[] = {
 struct Bits {
   std::uint64_t bits = 0;
   std::size_t size = 0;
+  bool is_padded = false;
 };
 
 std::optional<Bits> read_fixed_bits(const IntegerEncoding& encoding, Bytes bytes) noexcept {
@@ -62,10 +63,11 @@ std::optional<Bits> read_varint_bits(const IntegerEncoding& encoding, Bytes byte
       return Bits{group >= 0x40 && size < max_varlong_bytes ? bits | ~std::uint64_t{0} << (7 * size) : bits, size};
     }
     const std::uint64_t highest = layout == IntegerLayout::reversed_varint ? bytes[0] & 0x7fU : group;
-    if (i > 0 && highest == 0) return std::nullopt;
+    const bool is_padded = i > 0 && highest == 0;
+    if (is_padded && layout != IntegerLayout::varint) return std::nullopt;
     // A negative int32 that is written as if it were unsigned.
     if (encoding.zigzags == 0 && bits > INT32_MAX && bits <= UINT32_MAX) bits |= ~std::uint64_t{UINT32_MAX};
-    return Bits{bits, size};
+    return Bits{bits, size, is_padded};
   }
   return std::nullopt;
 }
@@ -98,7 +100,7 @@ std::optional<ReadInteger> read_integer(const IntegerEncoding& encoding, Bytes b
     if (round > 0 && static_cast<std::int64_t>(bits) < 0) return std::nullopt;
     bits = static_cast<std::uint64_t>(zigzag(bits));
   }
-  return ReadInteger{static_cast<std::int64_t>(bits - encoding.bias), read->size};
+  return ReadInteger{static_cast<std::int64_t>(bits - encoding.bias), read->size, read->is_padded};
 }
 
 std::string describe(const IntegerEncodings& encodings) {

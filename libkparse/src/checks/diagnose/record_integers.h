@@ -57,7 +57,8 @@ using IntegerEncodings = std::array<const IntegerEncoding*, record_integer_count
 
 struct ReadInteger {
   std::int64_t value = 0;
-  std::size_t size = 0;  ///< In bytes.
+  std::size_t size = 0;    ///< In bytes.
+  bool is_padded = false;  ///< It is a varint with more bytes than its value needs.
 };
 /// Reads the start of `bytes`. Nothing if they end early, or if no encoder would write them. Not for Layout::absent.
 [[nodiscard]] std::optional<ReadInteger> read_integer(const IntegerEncoding& encoding, Bytes bytes) noexcept;

@@ -2,10 +2,12 @@
 #include "checks/diagnose/search.h"
 
 #include <algorithm>
+#include <functional>
 #include <set>
 #include <tuple>
 
 #include "checks/diagnose/integer_search.h"
+#include "checks/diagnose/variants.h"
 
 namespace kparse::diagnose {
 namespace {
@@ -15,67 +17,6 @@ using Scope = Assumption::Scope;
 constexpr std::size_t max_candidates = 3, max_fits = 256;
 /// A mistake seldom goes unnoticed for long, so single occurrences are tried only this far back from the failure.
 constexpr std::size_t max_occurrences = 512;
-
-struct Variant {  // NOLINT(clang-analyzer-optin.performance.Padding): the rows begin with their key
-  Form form;
-  std::int16_t parameter = 0;
-  bool throughout = true;  ///< An encoder may make it in a function that writes many fields.
-};
-
-constexpr Variant variants[] = {{Form::missing_tags},
-                                {Form::extra_tags},
-                                {Form::characters, 0},
-                                {Form::characters, 1},
-                                {Form::counts_itself, 0},
-                                {Form::counts_itself, 8, false},
-                                {Form::no_plus_one},
-                                {Form::plus_one},
-                                {Form::zigzag, 1},
-                                {Form::zigzag, 0},
-                                {Form::unsigned_varint, 0},
-                                {Form::unsigned_varint, 1},
-                                {Form::classic},
-                                {Form::compact, 1},
-                                {Form::compact, 0},
-                                {Form::little_endian},
-                                {Form::utf16},
-                                {Form::extra_field, 0, false},
-                                {Form::null_marker, null_as_zero},
-                                {Form::null_marker, null_as_int8},
-                                {Form::null_marker, null_as_int16},
-                                {Form::null_marker, null_as_int32},
-                                {Form::null_marker, null_as_varint},
-                                {Form::null_marker, null_as_varlong},
-                                {Form::null_marker, null_before_struct, false},
-                                {Form::negative_length, 0, false},
-                                {Form::missing, 0, false},
-                                {Form::width, 4},
-                                {Form::width, 2},
-                                {Form::width, 8},
-                                {Form::width, 1},
-                                {Form::extra_bytes, 1, false},
-                                {Form::extra_bytes, 2, false},
-                                {Form::extra_bytes, 4, false},
-                                {Form::extra_bytes, 8, false},
-                                {Form::extra_bytes, 16, false},
-                                {Form::extra_bytes, 0, false},
-                                {Form::any_size},
-                                {Form::any_size, 1, false}};
-
-constexpr Groups lengths = group::strings | group::bytes | group::counts;
-constexpr Groups group_sets[] = {group::all,
-                                 group::all & ~group::size,
-                                 group::all & ~(group::size | group::header | group::header_tags),
-                                 lengths | group::values,
-                                 lengths,
-                                 group::strings | group::bytes,
-                                 group::strings | group::header,
-                                 group::strings,
-                                 group::bytes,
-                                 group::counts,
-                                 group::header | group::size,
-                                 group::nested_tags,
-                                 group::tag_parts};
 
 /// Whether the mistake prescribes both the place and the bytes, so that it seldom fits by chance.
 bool is_exact(const Fit& fit) noexcept { return fit.assumption.form < Form::extra_field; }
@@ -87,6 +28,9 @@ bool rules_out_count(const Fit& fit) noexcept {
   const bool one_count = fit.reading.edits == 1 && fit.reading.first.site.role == Role::count;
   return is_exact(fit) && !(one_count && fit.assumption.form == Form::zigzag);
 }
+
+/// Several places with the same mistake are no coincidence.
+bool is_repeated(const Fit& fit) noexcept { return fit.reading.edits > 2 && fit.reading.oddities == 0; }
 
 class Search {
  public:
@@ -103,23 +47,52 @@ class Search {
       if (keys.insert(field_key(site)).second) fields.push_back(site);
     try_throughout(fields);
     for (const Site& site : fields) try_at(site, Scope::field, field_key(site));
-    // Several places with the same mistake are no coincidence.
-    if (std::ranges::none_of(fits_, [](const Fit& f) { return f.reading.edits > 2 && f.reading.oddities == 0; }))
-      for (std::size_t n = sites_.size(); n-- > 0 && sites_.size() - n <= max_occurrences;)
-        try_at(sites_[n], Scope::occurrence, static_cast<std::uint32_t>(n));
+    const bool is_complete = has_repeated_mistake() || try_occurrences();
     try_swaps(fields);
     // The counts come last, because they take the most steps.
-    if (std::ranges::none_of(fits_, [](const Fit& f) { return rules_out_count(f) && f.reading.oddities == 0; }))
-      try_counts(fields);
+    if (!counts_are_ruled_out()) try_counts(fields);
+    if (!is_complete && fits_.empty()) steps_ = 0;
+    return std::move(fits_);
+  }
+
+  /// The attempts of run() that the leads name. A mistake at one occurrence may now be at another of its field.
+  std::vector<Fit> follow(const std::vector<Lead>& leads) && {
+    const auto is_at_one_place = [](const Lead& lead) { return lead.assumption.scope == Scope::occurrence; };
+    for (const Lead& lead : leads)
+      if (!is_at_one_place(lead) && lead.assumption.form != Form::integers) attempt(lead.assumption);
+    drop_chance_swaps();
+    if (std::ranges::none_of(leads, is_at_one_place)) return std::move(fits_);
+    (void)read_with(subject_, {}, steps_, {.sites = &sites_});
+    const bool is_everywhere = has_repeated_mistake();
+    for (std::size_t n = sites_.size(); n-- > 0;) {
+      const auto occurrence = static_cast<std::uint32_t>(n);
+      for (const Lead& lead : leads) {
+        if (!is_at_one_place(lead) || lead.field != field_key(sites_[n]) || sites_.size() - n > max_occurrences)
+          continue;
+        if (lead.assumption.form != Form::wrong_count) {
+          if (!is_everywhere) attempt({lead.assumption.form, lead.assumption.parameter, Scope::occurrence, occurrence});
+        } else if (!counts_are_ruled_out()) {
+          try_count(occurrence);
+        }
+      }
+    }
     return std::move(fits_);
   }
 
  private:
+  [[nodiscard]] bool has_repeated_mistake() const noexcept { return std::ranges::any_of(fits_, is_repeated); }
+  [[nodiscard]] bool counts_are_ruled_out() const noexcept {
+    return std::ranges::any_of(fits_, [](const Fit& f) { return rules_out_count(f) && f.reading.oddities == 0; });
+  }
+  [[nodiscard]] bool is_possible(Form form, int parameter, const Site& site) const noexcept {
+    return can_occur(form, parameter, site) && subject_.may_begin_at(form, site);
+  }
+
   void try_throughout(const std::vector<Site>& fields) {
     for (const Variant& variant : variants) {
       Groups reached = 0;
       for (const Site& site : fields)
-        if (variant.throughout && can_occur(variant.form, variant.parameter, site)) reached |= site.group;
+        if (variant.throughout && is_possible(variant.form, variant.parameter, site)) reached |= site.group;
       for (const Groups groups : group_sets)
         if ((groups & reached) != 0) attempt({variant.form, variant.parameter, Scope::groups, groups});
     }
@@ -127,14 +100,30 @@ class Search {
 
   void try_at(const Site& site, Scope scope, std::uint32_t where) {
     for (const Variant& variant : variants)
-      if (can_occur(variant.form, variant.parameter, site)) attempt({variant.form, variant.parameter, scope, where});
+      if (is_possible(variant.form, variant.parameter, site)) attempt({variant.form, variant.parameter, scope, where});
+  }
+
+  /// Returns false if it has stopped early, to leave steps for the other mistakes.
+  bool try_occurrences() {
+    const std::uint64_t reserve = steps_ / 4;
+    for (std::size_t n = sites_.size(); n-- > 0 && sites_.size() - n <= max_occurrences;) {
+      if (steps_ < reserve) return false;
+      try_at(sites_[n], Scope::occurrence, static_cast<std::uint32_t>(n));
+    }
+    return true;
   }
 
   void try_swaps(const std::vector<Site>& fields) {
     std::set<std::uint32_t> ids;
     for (const Site& site : fields)
-      if (site.role != Role::absent && ids.insert(site.id).second) attempt({Form::swapped, 0, Scope::field, site.id});
-    // If only a value is wrong, such as a null, then a swap that makes the numbers larger fits by chance.
+      if (site.role != Role::absent && subject_.may_begin_at(Form::swapped, site) && ids.insert(site.id).second)
+        attempt({Form::swapped, 0, Scope::field, site.id});
+    drop_chance_swaps();
+  }
+
+  /// If only a value is wrong, such as a null, then a swap that makes the numbers larger fits by chance.
+  void drop_chance_swaps() {
+    if (std::ranges::none_of(fits_, [](const Fit& fit) { return fit.assumption.form == Form::swapped; })) return;
     if (const Reading lenient = read_with(subject_, {}, steps_, {.lenient = true}); lenient.fits)
       std::erase_if(fits_, [&](const Fit& fit) {
         return fit.assumption.form == Form::swapped && fit.reading.magnitude > lenient.magnitude;
@@ -144,13 +133,14 @@ class Search {
   void try_counts(const std::vector<Site>& fields) {
     for (const Site& site : fields)
       for (const int added : {1, -1})
-        if (can_occur(Form::wrong_count, 0, site)) attempt({Form::wrong_count, added, Scope::field, field_key(site)});
+        if (is_possible(Form::wrong_count, 0, site)) attempt({Form::wrong_count, added, Scope::field, field_key(site)});
     for (const Site& site : fields)
-      if (is_header_count(site)) attempt({Form::wrong_count, open_count, Scope::field, field_key(site)});
+      if (is_header_count(site) && is_possible(Form::wrong_count, 0, site))
+        attempt({Form::wrong_count, open_count, Scope::field, field_key(site)});
     // The count of a long array may lie far before the failure, so the last one of each field is always tried.
     std::set<std::uint32_t> keys;
     for (std::size_t n = sites_.size(); n-- > 0;)
-      if (can_occur(Form::wrong_count, 0, sites_[n]) &&
+      if (is_possible(Form::wrong_count, 0, sites_[n]) &&
           (keys.insert(field_key(sites_[n])).second || sites_.size() - n <= max_occurrences))
         try_count(static_cast<std::uint32_t>(n));
   }
@@ -267,8 +257,24 @@ bool is_convincing(const Fit& fit) noexcept {
   return fit.reading.oddities == 0 && !is_loose && !is_far_fetched(fit);
 }
 
-void add_integers(Subject& subject, std::vector<Fit>& fits, std::uint64_t& steps) {
-  std::optional<Fit> fit = search_integers(subject, steps);
+/// Whether the encodings of the integers need not be tried. One field that seems to be missing or of another width in
+/// just one record is more likely a number that only there is too large for its encoding.
+bool settles_search(const Fit& fit) noexcept {
+  // What is left of a padded varint is a varint too, so a length that is slightly wrong can look like many mistakes.
+  if (fit.reading.padded > 0 && !(is_exact(fit) && is_repeated(fit))) return false;
+  return is_convincing(fit) && !(is_vague(fit) && fit.assumption.scope == Scope::occurrence);
+}
+
+/// Misread bytes often look like a padded varint, so a mistake that needs none is likelier, unless its numbers are
+/// larger.
+void drop_padded_rivals(std::vector<Fit>& fits) {
+  std::uint64_t smallest = UINT64_MAX;
+  for (const Fit& fit : fits)
+    if (fit.reading.padded == 0 && is_convincing(fit)) smallest = std::min(smallest, fit.reading.magnitude);
+  std::erase_if(fits, [&](const Fit& fit) { return fit.reading.padded > 0 && fit.reading.magnitude >= smallest; });
+}
+
+void add_integers(Subject& subject, std::optional<Fit> fit, std::vector<Fit>& fits, std::uint64_t& steps) {
   if (!fit) return;
   const auto says_the_same = [&](const Fit& other) { return has_same_edits(*fit, other); };
   if (std::ranges::any_of(fits, says_the_same)) return;
@@ -279,6 +285,56 @@ void add_integers(Subject& subject, std::vector<Fit>& fits, std::uint64_t& steps
   std::vector<Fit> found{std::move(*fit)};
   keep_verified(subject, found, steps);
   if (!found.empty()) fits.insert(has_rival ? fits.end() : fits.begin(), std::move(found.front()));
+}
+
+std::vector<Candidate> candidates_of(std::vector<Fit> all) {
+  drop_padded_rivals(all);
+  std::vector<const Fit*> fits;
+  for (const Fit& fit : all)
+    if (std::ranges::none_of(all, [&](const Fit& other) { return restates(fit, other); })) fits.push_back(&fit);
+  std::vector<Candidate> candidates;
+  for (const Fit* fit : fits) {
+    if (is_accident(*fit, *fits.front())) continue;
+    const auto same_kind = [&](const Candidate& c) { return kind_of(c.front()) == kind_of(*fit); };
+    if (const auto known = std::ranges::find_if(candidates, same_kind); known != candidates.end()) {
+      known->push_back(*fit);
+    } else if (candidates.size() < max_candidates) {
+      candidates.push_back({*fit});
+    }
+  }
+  return candidates;
+}
+
+Lead lead_of(const Fit& fit) noexcept { return {fit.assumption, field_key(fit.reading.first.site)}; }
+
+bool is_same_mistake(const Lead& a, const Lead& b) noexcept {
+  // The true count differs from message to message.
+  return a.assumption.form == b.assumption.form && a.field == b.field &&
+         (a.assumption.parameter == b.assumption.parameter || a.assumption.form == Form::wrong_count);
+}
+
+std::uint64_t contents_of(const Subject& subject, const Fit& fit) {
+  const Edit& edit = fit.reading.first;
+  const std::uint64_t sizes = std::hash<decltype(fit.reading.sizes)>()(fit.reading.sizes);
+  // These two say nothing about the wrong bytes, but a more particular mistake would.
+  if (edit.form == Form::wrong_count)
+    return sizes + static_cast<std::uint64_t>(edit.written) * 0x10001 + static_cast<std::uint64_t>(edit.value);
+  if (edit.form != Form::extra_bytes || edit.decompressed) return sizes;
+  return sizes + std::hash<std::string_view>()(text(subject.bytes().subspan(edit.offset, edit.length)));
+}
+
+/// Many sets of groups give the same reading, and one of them is enough.
+std::vector<Lead> leads_of(const std::vector<Fit>& fits) {
+  std::vector<Lead> leads;
+  for (auto fit = fits.begin(); fit != fits.end(); ++fit) {
+    const auto covers_it = [&](const Fit& earlier) {
+      const bool both_at_one_place =
+          earlier.assumption.scope == Scope::occurrence && fit->assumption.scope == Scope::occurrence;
+      return is_same_mistake(lead_of(earlier), lead_of(*fit)) && (both_at_one_place || has_same_edits(earlier, *fit));
+    };
+    if (std::none_of(fits.begin(), fit, covers_it)) leads.push_back(lead_of(*fit));
+  }
+  return leads;
 }
 
 }  // namespace
@@ -301,23 +357,50 @@ std::optional<std::string> corrected_by(Subject& subject, const Assumption& assu
   return corrected;
 }
 
-std::vector<Candidate> search(Subject& subject, std::uint64_t& steps) {
+Found search(Subject& subject, std::uint64_t& steps) {
   std::vector<Fit> all = Search(subject, steps).run();
   keep_verified(subject, all, steps);
-  if (std::ranges::none_of(all, is_convincing)) add_integers(subject, all, steps);
-  std::vector<const Fit*> fits;
-  for (const Fit& fit : all)
-    if (std::ranges::none_of(all, [&](const Fit& other) { return restates(fit, other); })) fits.push_back(&fit);
-  std::vector<Candidate> candidates;
-  for (const Fit* fit : fits) {
-    if (is_accident(*fit, *fits.front())) continue;
-    const auto same_kind = [&](const Candidate& c) { return kind_of(c.front()) == kind_of(*fit); };
-    if (const auto known = std::ranges::find_if(candidates, same_kind); known != candidates.end()) {
-      known->push_back(*fit);
-    } else if (candidates.size() < max_candidates) {
-      candidates.push_back({*fit});
-    }
-  }
+  if (std::ranges::none_of(all, settles_search)) add_integers(subject, search_integers(subject, steps), all, steps);
+  Found found;
+  found.explanation.leads = leads_of(all);
+  found.candidates = candidates_of(std::move(all));
+  if (found.candidates.empty()) return found;
+  found.explanation.best = lead_of(found.candidates.front().front());
+  found.explanation.oddities = found.candidates.front().front().reading.oddities;
+  found.explanation.contents = {contents_of(subject, found.candidates.front().front())};
+  return found;
+}
+
+bool Explanation::merge(const Explanation& other) {
+  constexpr std::size_t max_contents = 256;
+  const auto is_same_lead = [](const Lead& a, const Lead& b) {
+    const Assumption &x = a.assumption, &y = b.assumption;
+    return is_same_mistake(a, b) && x.scope == y.scope && x.other_header == y.other_header &&
+           x.integers == y.integers &&
+           (x.scope == Scope::occurrence || (x.where == y.where && x.parameter == y.parameter));
+  };
+  const bool is_same = oddities == other.oddities && is_same_lead(best, other.best) &&
+                       std::ranges::equal(leads, other.leads, is_same_lead);
+  if (is_same && contents.size() < max_contents)
+    contents.insert(contents.end(), other.contents.begin(), other.contents.end());
+  return is_same;
+}
+
+std::vector<Candidate> recall(Subject& subject, const Explanation& earlier, bool is_strict, std::uint64_t& steps) {
+  std::vector<Fit> all = Search(subject, steps).follow(earlier.leads);
+  keep_verified(subject, all, steps);
+  for (const Lead& lead : earlier.leads)
+    if (lead.assumption.form == Form::integers && std::ranges::none_of(all, settles_search))
+      add_integers(subject, fit_of_integers(subject, lead.assumption.integers, steps), all, steps);
+  const bool all_fit_again = std::ranges::all_of(earlier.leads, [&](const Lead& lead) {
+    return std::ranges::any_of(all, [&](const Fit& fit) { return is_same_mistake(lead_of(fit), lead); });
+  });
+  std::vector<Candidate> candidates = candidates_of(std::move(all));
+  if (candidates.empty() || steps == 0) return {};
+  const Fit& best = candidates.front().front();
+  const bool is_as_good = is_same_mistake(lead_of(best), earlier.best) && best.reading.oddities <= earlier.oddities;
+  const bool is_familiar = !is_strict || std::ranges::count(earlier.contents, contents_of(subject, best)) > 0;
+  if (!is_as_good || !(is_repeated(best) || (all_fit_again && is_familiar))) return {};
   return candidates;
 }
 

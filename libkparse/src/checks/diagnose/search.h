@@ -20,8 +20,36 @@ struct Fit {
 /// The fits of one kind of mistake, the best first.
 using Candidate = std::vector<Fit>;
 
-/// At most three, the likeliest first, each with a verified correction. It stops early if `steps` reaches 0.
-[[nodiscard]] std::vector<Candidate> search(Subject& subject, std::uint64_t& steps);
+/// An assumption that has fitted, and the field_key() of its first edit.
+struct Lead {
+  Assumption assumption;
+  std::uint32_t field = 0;
+};
+
+/// What a search has found, in a form that can be tried on other bytes.
+struct Explanation {
+  std::vector<Lead> leads;
+  Lead best;
+  std::uint64_t oddities = 0;  ///< Of the best fit.
+  /// Hashes of the rough contents of the subjects that searches have explained in this way.
+  std::vector<std::uint64_t> contents;
+
+  /// Adds the contents of `other` if it has the same leads, and returns whether it does.
+  bool merge(const Explanation& other);
+};
+
+struct Found {
+  std::vector<Candidate> candidates;  ///< At most three, the likeliest first, each with a verified correction.
+  Explanation explanation;
+};
+
+/// It stops early if `steps` reaches 0.
+[[nodiscard]] Found search(Subject& subject, std::uint64_t& steps);
+
+/// As search(), but it tries only the leads. Empty unless they explain these bytes as well as they did earlier ones.
+/// A mistake in only one or two places may hide a likelier one, so if `is_strict` it also needs similar contents.
+[[nodiscard]] std::vector<Candidate> recall(Subject& subject, const Explanation& earlier, bool is_strict,
+                                            std::uint64_t& steps);
 
 [[nodiscard]] Reading read_with(Subject& subject, const Assumption& assumption, std::uint64_t& steps,
                                 const Probe::Options& options = {});

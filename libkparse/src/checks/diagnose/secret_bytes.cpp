@@ -43,10 +43,10 @@ std::size_t header_value_extent(std::string_view rest) noexcept {
 }
 
 /// Reports what follows a secret header's name. Zeros are skipped, because the name may be in UTF-16.
-void find_secret_headers(std::string_view bytes, const CredentialFound& found) {
+void find_secret_headers(std::string_view bytes, std::size_t wanted, const CredentialFound& found) {
   constexpr std::size_t longest_name = 64;
   std::string name;
-  for (std::size_t at = 0; at < bytes.size(); ++at) {
+  for (std::size_t at = 0; at < std::min(bytes.size(), wanted); ++at) {
     if (bytes[at] == '\0') continue;
     if (name.size() == 2 * longest_name) name.erase(0, longest_name);
     name += bytes[at];
@@ -59,11 +59,12 @@ void find_secret_headers(std::string_view bytes, const CredentialFound& found) {
   }
 }
 
-void find_in_raw_bytes(std::string_view bytes, const CredentialFound& found) {
+/// Secrets that begin after the first `wanted` bytes may be left out.
+void find_in_raw_bytes(std::string_view bytes, const CredentialFound& found, std::size_t wanted = SIZE_MAX) {
   // A record's key tells the forms in its value, but nothing here says where a key is.
   find_credentials(bytes, Forms::connect_config, found);
   if (contains(bytes, "session-key")) find_credentials(bytes, Forms::connect_session, found);
-  find_secret_headers(bytes, found);
+  find_secret_headers(bytes, wanted, found);
 }
 
 bool holds_any_secret(Bytes bytes) {
@@ -106,8 +107,9 @@ std::vector<bool> secret_bytes(Bytes all, std::size_t from, std::size_t count) {
       secret[at - from] = true;
   };
   const std::size_t start = from - std::min(from, credential_reach);
-  find_in_raw_bytes(text(all).substr(start, from - start + count + credential_reach),
-                    [&](std::size_t offset, std::size_t size) { hide(start + offset, size); });
+  find_in_raw_bytes(
+      text(all).substr(start, from - start + count + credential_reach),
+      [&](std::size_t offset, std::size_t size) { hide(start + offset, size); }, from - start + count);
   find_in_compressed_batch(all, from, from + count, hide);
   return secret;
 }
