@@ -7,6 +7,7 @@
 #include "compat.h"
 #include "conversation.h"
 #include "frame_tree.h"
+#include "kept_diagnoses.h"
 #include "lint.h"
 #include "lint_items.h"
 #include "no_memory.h"
@@ -329,6 +330,7 @@ void open_capture() {
   forget_no_memory();
   forget_selected_packet();
   forget_conversations();
+  forget_diagnoses();
   find_subdissectors();
 }
 

@@ -331,6 +331,7 @@ void show_frame(const Pdu& p, Side sender, tvbuff_t* packet, packet_info* pinfo,
   }
   mark_dependencies(p, pinfo);
   if (tree) mark_topic_sources(p, pinfo);
+  if (is_mistake_sample(p, pinfo)) learn_mistakes(p, tvb_of(p, packet, pinfo), pinfo);
   if (!fill && !info && !anybody_listens()) return;
   tvbuff_t* const tvb = tvb_of(p, packet, pinfo);
   if (tree && p.is_kept) add_new_data_source(pinfo, tvb, "Reassembled Kafka message");

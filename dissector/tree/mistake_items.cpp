@@ -6,10 +6,10 @@
 #include <utility>
 #include <vector>
 
-#include "checks/diagnose/diagnoser.h"
 #include "experts.h"
 #include "fields.h"
 #include "items.h"
+#include "kept_diagnoses.h"
 #include "listeners.h"
 #include "no_memory.h"
 #include "wanted.h"
@@ -59,13 +59,6 @@ Verdict verdict_of(const std::vector<Diagnosis>& diagnoses) noexcept {
   return verdict;
 }
 
-diagnose::Diagnoser& shared_diagnoser() {
-  static auto& diagnoser = *new diagnose::Diagnoser;
-  diagnoser.begin_run();
-  diagnoser.begin_message();
-  return diagnoser;
-}
-
 /// Wireshark's errors are longjmp, so results must not live on the stack while the tree is filled.
 std::vector<Diagnosis>& current_diagnoses() {
   static auto& diagnoses = *new std::vector<Diagnosis>;
@@ -84,28 +77,20 @@ bool may_have_wrong_size(Bytes bytes) noexcept {
   return size == bytes.size() || GUINT32_SWAP_LE_BE(size) == bytes.size() - 4;
 }
 
-/// Calls nothing of Wireshark's. `pdu` is null if the bytes are no frame.
-void diagnose_bytes(const Pdu* pdu, Bytes bytes, const RecordOptions& options) noexcept try {
-  std::vector<Diagnosis>& found = current_diagnoses();
-  found.clear();
-  diagnose::MessageBytes input{.bytes = bytes, .extent = diagnose::Extent::start};
-  if (pdu != nullptr) {
-    const bool request = pdu->kind == Pdu::Kind::request;
-    input.extent = pdu->whole() ? diagnose::Extent::whole : diagnose::Extent::cut;
-    input.message = request ? pdu->api()->request : pdu->api()->response;
-    input.version = pdu->version;
-    input.followed = true;
-    if (!request) input.correlation_id = pdu->correlation_id;
-  }
-  Diagnosis diagnosis = shared_diagnoser().message(input);
-  if (!diagnosis.mistakes.empty()) {
-    found.push_back(std::move(diagnosis));
-  } else if (pdu != nullptr && pdu->whole() && pdu->body_at <= bytes.size()) {
-    found = shared_diagnoser().batches_in(*input.message, pdu->version, bytes.subspan(4), bytes.subspan(pdu->body_at),
-                                          options);
-  }
-} catch (const std::bad_alloc&) {
-  note_no_memory();
+PacketPlace place_of(packet_info* pinfo) {
+  const conversation_t* const connection = find_conversation_pinfo(pinfo, 0);
+  return {pinfo->num, connection == nullptr ? 0 : connection->conv_index, !PINFO_FD_VISITED(pinfo)};
+}
+
+/// `pdu` is null if the bytes are no frame.
+void diagnose_bytes(const Pdu* pdu, Bytes bytes, packet_info* pinfo) {
+  find_diagnoses(pdu, bytes, place_of(pinfo), current_diagnoses());
+}
+
+bool can_be_diagnosed(const Pdu& pdu) {
+  const bool named = pdu.known && pdu.api() != nullptr && (pdu.kind == Pdu::Kind::request || pdu.matched);
+  // A draft's Produce v3 is read as v2.
+  return named && pdu.error != Code::lost && (pdu.version == pdu.request_version || record_options().draft == nullptr);
 }
 
 const char* sentence_of(const Diagnosis& diagnosis) noexcept try {
@@ -166,20 +151,23 @@ static bool mistakes_asked_for() {
          asked_for(f.expected);
 }
 
+bool is_mistake_sample(const Pdu& pdu, const packet_info* pinfo) {
+  return !PINFO_FD_VISITED(pinfo) && pdu.whole() && is_next_sample() && can_be_diagnosed(pdu);
+}
+
+void learn_mistakes(const Pdu& pdu, tvbuff_t* tvb, packet_info* pinfo) {
+  diagnose_bytes(&pdu, captured_bytes(tvb), pinfo);
+}
+
 void begin_mistakes(const Pdu& pdu, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {
-  const bool named = pdu.known && pdu.api() != nullptr && (pdu.kind == Pdu::Kind::request || pdu.matched);
-  current_message = {
-      .pending = named && pdu.error != Code::lost ? &pdu : nullptr, .tvb = tvb, .pinfo = pinfo, .tree = tree};
+  current_message = {.pending = can_be_diagnosed(pdu) ? &pdu : nullptr, .tvb = tvb, .pinfo = pinfo, .tree = tree};
   if (!pdu.header_whole || !pdu.whole()) add_mistakes();
 }
 
 void add_mistakes() {
   const Pdu* const pdu = std::exchange(current_message.pending, nullptr);
   if (pdu == nullptr) return;
-  const RecordOptions options = record_options();
-  const Bytes bytes = captured_bytes(current_message.tvb);
-  if (options.draft != nullptr && pdu->version != pdu->request_version) return;  // A draft's Produce v3 is read as v2.
-  diagnose_bytes(pdu, bytes, options);
+  diagnose_bytes(pdu, captured_bytes(current_message.tvb), current_message.pinfo);
   current_message.verdict = verdict_of(current_diagnoses());
   add_diagnoses(current_message.tvb, current_message.pinfo, current_message.tree);
 }
@@ -211,7 +199,7 @@ bool hide_if_explained(Trouble trouble, expert_field* expert, proto_item* item) 
 bool is_misread(int end) { return static_cast<std::uint64_t>(end) > current_message.verdict.misread_from; }
 
 bool add_mistakes_of_packet(tvbuff_t* tvb, packet_info* pinfo, proto_item* item) {
-  diagnose_bytes(nullptr, captured_bytes(tvb), {});
+  diagnose_bytes(nullptr, captured_bytes(tvb), pinfo);
   add_diagnoses(tvb, pinfo, proto_item_add_subtree(item, subtrees.frame));
   return std::ranges::any_of(current_diagnoses(), &Diagnosis::is_explained);
 }
@@ -219,7 +207,7 @@ bool add_mistakes_of_packet(tvbuff_t* tvb, packet_info* pinfo, proto_item* item)
 void add_mistake_in_size(bool begins_stream, tvbuff_t* tvb, packet_info* pinfo, proto_item* item) {
   const Bytes bytes = captured_bytes(tvb);
   if (!begins_stream && !may_have_wrong_size(bytes)) return;
-  diagnose_bytes(nullptr, bytes, {});
+  diagnose_bytes(nullptr, bytes, pinfo);
   std::erase_if(current_diagnoses(), [&](const Diagnosis& diagnosis) {
     return diagnosis.size != bytes.size() || diagnosis.mistakes.front().field != "size" ||
            (!begins_stream && diagnosis.mistakes.front().kind == "missing-size");

@@ -11,6 +11,11 @@ namespace kparse::dissector {
 
 void register_mistake_items(int proto);
 
+/// A first pass without a tree diagnoses nothing, and later passes must not learn. So it gives a sample of the messages
+/// to learn_mistakes(), which makes frequent mistakes quick in later passes. Ask once for each message.
+[[nodiscard]] bool is_mistake_sample(const Pdu& pdu, const packet_info* pinfo);
+void learn_mistakes(const Pdu& pdu, tvbuff_t* tvb, packet_info* pinfo);
+
 /// Call it before the items of a message, and end_mistakes() after them. `tvb` holds it from its size field on. Only a
 /// message with trouble is diagnosed, and its mistakes go to `tree` before any item about that trouble.
 void begin_mistakes(const Pdu& pdu, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree);

@@ -122,6 +122,18 @@ def test_a_named_mistake_replaces_its_consequences(c):
     equal(c.count(path, "kparse.batch.unreadable"), 1)
 
 
+def test_a_repeated_mistake_is_named_alike_in_every_pass(c):
+    def wrong(number):
+        start = bytes(3) + sized(b"key") + sized(b"order %d" % number)
+        return batch(sized(start + (struct.pack(">i", 1) if number % 2 else b"\1") + TENANT), 1, 0)
+
+    path = produced(c, [wrong(number) for number in range(140)])
+    for options in ([], ["-2"], ["-2", "-R", "kparse.mistake"]):
+        items = values(c, path, "_ws.expert.message", "-Y", "kparse.mistake", *options)
+        named = [("is an unsigned varint" in item, "is an int32" in item) for item in items]
+        equal(named, [(True, False), (False, True)] * 70)
+
+
 def test_a_fetch_response_without_progress(c):
     """KIP-74: since Fetch v3, only the first batch of a response is sure to be whole."""
     whole = batch(GOOD, 1, 0)
