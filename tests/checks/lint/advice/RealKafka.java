@@ -9,6 +9,7 @@ import kafka.server.KafkaRaftServer;
 import org.apache.kafka.clients.admin.*;
 import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.clients.producer.*;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.quota.*;
 import org.apache.kafka.common.serialization.*;
 import org.apache.kafka.common.utils.*;
@@ -44,6 +45,7 @@ public class RealKafka {
     var entity = new ClientQuotaEntity(Map.of("user", "alice", "client-id", "billing"));
     var rate = new ClientQuotaAlteration.Op("producer_byte_rate", 1024.0);
     admin.alterClientQuotas(List.of(new ClientQuotaAlteration(entity, List.of(rate)))).all().get();
+    admin.alterConsumerGroupOffsets("billing", Map.of(new TopicPartition("orders", 1), new OffsetAndMetadata(0))).all().get();
     for (int partition = 0; partition < 2; partition++) {
       Map<String, Object> settings =
           Map.of("bootstrap.servers", address, "transactional.id", "open-" + partition, "transaction.timeout.ms", 900000);

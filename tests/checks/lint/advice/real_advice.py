@@ -26,7 +26,8 @@ NOT_SETTINGS = re.compile(
     r"(kafka|kparse|frame|tcp|google|confluent|java|org|io|listener\.name)\..*"
     r"|.*\.(pcap|pcapng|zst|gz|json|ndjson|csv|html|txt|md|kps|lua|yaml|xml|py|sh|pem|log|bin|snappy|sarif|avsc|proto"
     r"|properties|exe|com|de|dev|arrow|prom)"
-    r"|acme\.tenant|brokers\.host|topics\.name|customer\.name|stamp\.file|partition\.metadata|facts\.control"
+    r"|acme\.tenant|brokers\.host|topics\.name|customer\.name|stamp\.file|partition\.metadata"
+    r"|facts\.(control|fate)|path\.to\.member"
 )
 # Only the user of one library reads these files' texts. The second is about a Java properties file.
 ONE_LIBRARY = {"libraries.cpp": "librdkafka", "properties.cpp": "java"}
@@ -35,17 +36,17 @@ REMOVED = {"message.format.version"}
 
 TOOLS = {
     "kafka-configs": "org.apache.kafka.tools.ConfigCommand",
-    "kafka-reassign-partitions": "org.apache.kafka.tools.reassign.ReassignPartitionsCommand",
+    "kafka-consumer-groups": "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
     "kafka-topics": "org.apache.kafka.tools.TopicCommand",
     "kafka-transactions": "org.apache.kafka.tools.TransactionsCommand",
 }
-PLACEHOLDERS = {"TOPIC": "orders", "N": "0", "OFFSET": "0", "ID": "open-1"}
+PLACEHOLDERS = {"TOPIC": "orders", "N": "0", "OFFSET": "0", "ID": "open-1", "GROUP": "billing"}
 # In order, each with a pattern for its output. RealKafka.java creates what they find.
 RUNS = [
     ("kafka-topics --describe", r"Topic: orders\s+TopicId: \S{22}"),
     ("kafka-topics --describe --under-min-isr-partitions", r"Topic: thin\s+Partition: 0"),
     ("kafka-configs --describe --entity-type users --entity-type clients", r"alice.*billing.*producer_byte_rate"),
-    ("kafka-reassign-partitions --list", r"No partition reassignments"),
+    ("kafka-consumer-groups --describe --group GROUP", r"billing\s+orders\s+1\s+0\s"),
     ("kafka-transactions list", r"open-1.*Ongoing"),
     ("kafka-transactions describe-producers --topic TOPIC --partition N", r"\s0\s+status"),
     ("kafka-transactions find-hanging --topic TOPIC", r"Duration\S*\s+status"),

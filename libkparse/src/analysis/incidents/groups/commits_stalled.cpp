@@ -191,6 +191,6 @@ const Kind kind{"commits-stalled",
                    "It does not fetch either, or fetches the same offset again."},
                   {"The application commits rarely.", "It keeps fetching. Kafka Connect commits once a minute."},
                   {"The partition has moved to a member outside the capture.",
-                   "A rebalance comes first. kafka-consumer-groups --describe shows a higher offset."}}}};
+                   "A rebalance comes first. kafka-consumer-groups --describe --group GROUP shows a higher offset."}}}};
 
 }  // namespace kparse::analysis::incidents::commits_stalled

@@ -150,7 +150,9 @@ const Kind kind{
     define,
     {{{"The application has long transactions.", "The offset moves at regular intervals, as with checkpoints."},
       {"The producer has died or hangs.",
-       "The offset moves after transaction.timeout.ms. Run kafka-transactions describe-producers."},
-      {"The transaction hangs at the broker.", "It outlasts its timeout. Run kafka-transactions find-hanging."}}}};
+       "The offset moves after transaction.timeout.ms. Run "
+       "kafka-transactions describe-producers --topic TOPIC --partition N."},
+      {"The transaction hangs at the broker.",
+       "It outlasts its timeout. Run kafka-transactions find-hanging --topic TOPIC."}}}};
 
 }  // namespace kparse::analysis::incidents::stable_offset

@@ -80,7 +80,8 @@ const Kind kind{
     list,
     define,
     {{{"The client exceeds a quota for bytes.",
-       "Only Produce or Fetch is throttled. Run kafka-configs --describe for its user and its client id."},
+       "Only Produce or Fetch is throttled. Run kafka-configs --describe --entity-type users --entity-type clients, "
+       "and with each type alone."},
       {"The client exceeds the quota for request time.", "Other APIs are throttled too."},
       {"Several clients share one quota.", "They have the same user or client id, and are throttled together."}}}};
 
