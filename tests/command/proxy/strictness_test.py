@@ -185,7 +185,7 @@ class Strictness(ProxyTest):
                     "KP-ERR-REFUSED ×3",
                     "KP-GROUP-PAYLOAD",
                     "ends before ownedPartitions",
-                    "Fix or update the library",
+                    "The group leader writes all assignments",
                     "KP-TAGBUF",
                     "lacks its tag buffer",
                     "no ApiVersions request",

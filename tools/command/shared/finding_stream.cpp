@@ -13,13 +13,23 @@
 namespace kparse::cli {
 namespace {
 
-/// A message changes when the response comes, a later occurrence is worse, or a topic id gets its name.
+std::string without_numbers(std::string text) {
+  std::erase_if(text, [](char c) { return std::string_view("0123456789.,").contains(c); });
+  return text;
+}
+
+/// A message changes when the response comes or a topic id gets its name. A number that has grown is no news.
 std::string news_in(const std::string& message, const std::string& printed) {
-  if (message == printed) return "";
-  const std::string sentences = printed + ' ';
-  const auto same = static_cast<std::size_t>(std::ranges::mismatch(message, sentences).in1 - message.begin());
-  const std::size_t end = std::string_view(message).substr(0, same).rfind(". ");
-  return end == std::string_view::npos ? message : std::string(analysis::as_above) + message.substr(end);
+  const std::string known = without_numbers(printed);
+  std::string news;
+  for (std::size_t begin = 0, end = 0; end != std::string::npos; begin = end + 2) {
+    end = message.find(". ", begin);
+    const std::string sentence = message.substr(begin, end == std::string::npos ? end : end + 1 - begin);
+    if (known.contains(without_numbers(sentence))) continue;
+    if (begin == 0) return message;
+    news += ' ' + sentence;
+  }
+  return news.empty() ? "" : fmt::format("{}.{}", analysis::as_above, news);
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
+#include <map>
 #include <sstream>
 #include <string>
 #include <vector>
@@ -72,6 +73,22 @@ bool needs_no_advice(const Finding* f) {
 }
 
 bool was_printed(const Finding* f) { return f->message.empty(); }
+
+/// Says that findings were printed as they occurred, and how often they have occurred since. Empty if none was.
+std::string printed_totals(const std::vector<Finding>& findings) {
+  std::map<std::string_view, std::pair<std::uint64_t, std::uint64_t>> rules;  // Findings and their occurrences.
+  for (const Finding& f : findings) {
+    if (!was_printed(&f)) continue;
+    ++rules[f.rule->id].first;
+    rules[f.rule->id].second += f.count;
+  }
+  if (rules.empty()) return "";
+  std::vector<std::string> totals;
+  for (const auto& [id, counts] : rules)
+    if (counts.second > counts.first) totals.push_back(fmt::format("{} ×{}", id, human_count(counts.second)));
+  const std::string text = "Findings that were printed above are not repeated.";
+  return totals.empty() ? text : fmt::format("{} Some occurred again, in total: {}.", text, fmt::join(totals, ", "));
+}
 
 std::string heading(const RuleInfo& rule, Severity level, std::uint64_t times) {
   const std::string_view severity = name_of(level);
@@ -151,8 +168,7 @@ void compose(Page& page, const Found& found, bool all, bool list_infos, const Ch
                                check.doubt),
                    0);
   if (check.unselected > 0) page.line(0, "The selection leaves out {}.", plural(check.unselected, "finding"));
-  if (std::ranges::any_of(found.all.findings, [](const Finding& f) { return was_printed(&f); }))
-    page.line(0, "Findings that were printed above are not repeated.");
+  if (const std::string totals = printed_totals(found.all.findings); !totals.empty()) page.paragraph(totals, 0);
   for (const Severity severity : worst_first) {
     std::vector<std::pair<const RuleInfo*, std::vector<const Finding*>>> rules;
     for (const Finding& f : found.all.findings) {
@@ -170,10 +186,10 @@ void compose(Page& page, const Found& found, bool all, bool list_infos, const Ch
       continue;
     }
     for (auto& [rule, findings] : rules) {
+      const std::size_t printed = std::erase_if(findings, was_printed);
+      if (findings.empty()) continue;
       std::uint64_t times = 0;
       for (const Finding* f : findings) times += f->count;
-      const std::size_t printed = std::erase_if(findings, was_printed);
-      if (findings.empty() && times <= printed) continue;
       page.blank();
       page.heading(heading(*rule, severity, times));
       std::size_t shown = 0;
