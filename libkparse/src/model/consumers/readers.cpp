@@ -190,6 +190,7 @@ void Readers::on_batch(const BatchSeen& seen) {
   }
   if (traffic_.purpose != Purpose::application) return;
   const Batch& batch = seen.batch;
+  batches_.back().leader_epoch = std::max(batches_.back().leader_epoch, batch.partition_leader_epoch);
   const bool wrapper = batch.magic < 2 && batch.codec != Codec::none;
   headers_.push_back({wrapper ? -1 : batch.base_offset, last, batch.transactional ? batch.producer_id : -1,
                       batch.magic < 2 ? 1 : batch.count, batch.control});
@@ -236,7 +237,7 @@ void Readers::on_fetched(const Fetched& fetched) {
   // A response that is cut may never have reached the client, which then has to ask again.
   const bool has_records = served && batches != nullptr && batches->last >= result.asked_offset && traffic_.whole;
   if (has_records) {
-    count_repeats(*progress, fetched, from);
+    count_repeats(*progress, fetched, *batches, from);
   } else {
     progress->times = 0;
   }
@@ -256,6 +257,7 @@ void Readers::serve(Progress& progress, const Fetched& fetched, const Batches* b
   Reader& reader = *progress.reader;
   const bool unbroken = std::exchange(reader.session, 0) == from.session;
   if (result.error != 0) return;
+  if (batches != nullptr) reader.batch_epoch = std::max(reader.batch_epoch, batches->leader_epoch);
   const bool stable = read_committed_ && result.last_stable_offset >= 0;
   const std::int64_t previous_end =
       std::exchange(reader.end, stable ? result.last_stable_offset : result.high_watermark);
@@ -307,14 +309,15 @@ bool Readers::continues(const Progress& progress, const Fetched& fetched, const 
   return progress.connection == fetched.connection.number || (fetched.result.asked_offset > 0 && !from.starts_anew);
 }
 
-void Readers::count_repeats(Progress& progress, const Fetched& fetched, const Fetcher& from) {
+void Readers::count_repeats(Progress& progress, const Fetched& fetched, const Batches& batches, const Fetcher& from) {
   if (progress.offset != fetched.result.asked_offset || !continues(progress, fetched, from)) progress.times = 0;
   if (++progress.times == 1) {
     progress.since = answered_;
     return;
   }
   const Reader& reader = *progress.reader;
-  emit(FetchRepeated{fetched, reader, fetched.result, reader.end, progress.times, progress.since, answered_});
+  emit(FetchRepeated{fetched, reader, fetched.result, reader.end, progress.times, progress.since, answered_,
+                     std::span(headers_).subspan(batches.begin, batches.end - batches.begin)});
 }
 
 void Readers::end_response(const ConversationInfo& /*c*/, const Response& response, const Error& error) {

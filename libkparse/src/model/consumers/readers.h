@@ -4,6 +4,7 @@
 
 #include <memory>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "model/consumers/deliveries.h"
@@ -33,8 +34,9 @@ struct Reader : Entity {
 
   /// From the newest response: the high watermark, or the last stable offset for read_committed. -1 if unknown.
   std::int64_t end = -1;
-  std::int64_t next = -1;     ///< See ReaderServed.
-  std::uint64_t session = 0;  ///< Identifies the unbroken series of responses that `next` comes from, or 0.
+  std::int64_t next = -1;         ///< See ReaderServed.
+  std::uint64_t session = 0;      ///< Identifies the unbroken series of responses that `next` comes from, or 0.
+  std::int32_t batch_epoch = -1;  ///< The highest leader epoch in the batches that it was sent.
 
   /// The offsets that it could read and has not asked beyond.
   [[nodiscard]] std::int64_t behind() const noexcept { return position >= 0 && end > position ? end - position : 0; }
@@ -64,6 +66,7 @@ struct FetchRepeated : Origin {
   std::int64_t end;     ///< See Reader::end.
   std::uint64_t times;  ///< Consecutive responses, from 2.
   Stamp first, last;
+  std::span<const FetchedBatch> batches;  ///< The complete ones of this response. Empty for a follower.
 };
 
 /// A consumer asks for an offset beyond the records that it was sent, and has not looked up an offset in between.
@@ -188,8 +191,9 @@ class Readers final : public Part,
     const Topic* topic;
     std::int32_t partition;
     std::int64_t first, last;
-    std::int64_t base, timestamp;  ///< Of the first.
-    std::size_t begin, end;        ///< In `headers_`.
+    std::int64_t base, timestamp;    ///< Of the first.
+    std::size_t begin, end;          ///< In `headers_`.
+    std::int32_t leader_epoch = -1;  ///< The highest.
   };
 
   Fetcher& fetcher();
@@ -203,7 +207,7 @@ class Readers final : public Part,
   const Batches* batches_of(const Partition& partition) noexcept;
   void on_fetched(const Fetched& fetched);
   [[nodiscard]] bool continues(const Progress& progress, const Fetched& fetched, const Fetcher& from) const noexcept;
-  void count_repeats(Progress& progress, const Fetched& fetched, const Fetcher& from);
+  void count_repeats(Progress& progress, const Fetched& fetched, const Batches& batches, const Fetcher& from);
   void lose_track() noexcept;
   void join(const PartitionsJoined& partitions);
 

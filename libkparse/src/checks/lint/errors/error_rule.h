@@ -10,6 +10,7 @@
 
 #include "kparse/api_key.h"
 #include "checks/lint/errors/broker_messages.h"
+#include "checks/lint/errors/empty_strings.h"
 #include "checks/lint/errors/error_severity.h"
 #include "checks/lint/engine/rule.h"
 #include "checks/lint/text/subject.h"
@@ -49,7 +50,10 @@ class ErrorRule : public Rule {
 
   Hooks skips(Routine) const noexcept override { return these(Hook::begin_request); }
 
-  void begin_request(const Conn&, const Request& r) override { messages_.remember_secrets(r); }
+  void begin_request(const Conn&, const Request& r) override {
+    messages_.remember_secrets(r);
+    if (severity == Severity::error || severity == Severity::notice) empty_strings_.remember(r);
+  }
 
   void on_coordinator(const CoordinatorTold& c) override {
     if (c.error == 0 || !frames().response) return;
@@ -100,6 +104,7 @@ class ErrorRule : public Rule {
           t << (quote.empty() ? ":" : ".") << quote << " ";
           const model::Explanation why = explain(e);
           if (!why.facts.empty()) t << why.facts << " ";
+          t << empty_strings_.sentence(e.code);
           if (harmless && e.code == error_code::out_of_order_sequence_number) {
             t << "An earlier batch had just been refused, so the client must send this one again after it.";
           } else if (e.code == error_code::not_enough_replicas && exchange() && exchange()->transactional) {
@@ -146,6 +151,7 @@ class ErrorRule : public Rule {
   const model::Failures& failures_ = model().template part<model::Failures>();
   model::Topics& topics_ = model().template part<model::Topics>();
   BrokerMessages messages_{desk_};
+  EmptyStrings empty_strings_{desk_};
   std::vector<LookedFor> looked_for_;
   std::uint64_t serial_ = 0, conn_ = 0;   ///< of the answer that they are in
   std::string of_transaction_;

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include <array>
 #include <utility>
 
 #include "checks/lint/engine/rule.h"
@@ -25,24 +26,29 @@ class CommitShort final : public Rule {
   }
 
   void on_served(const model::ReaderServed& served) {
-    if (served.next != served.result.high_watermark || served.reader.follower) return;
+    const bool at_end = served.next == served.result.high_watermark, several = served.delivery.records > 1;
+    // A correct consumer that fetches single records ahead of its commits always commits the last one that it was sent.
+    if (served.reader.follower || !(at_end || several)) return;
     // A correct commit is also one below the end if the last offset is a transaction marker.
-    if (served.delivery.records > 0 && served.delivery.records == served.next - served.position)
-      tails_[served.reader] = {served.next, served.at.time_ns, served.delivery.records > 1};
+    if (served.delivery.records <= 0 || served.delivery.records != served.next - served.position) return;
+    Tails& tails = tails_[served.reader];
+    tails = {Tail{served.next, served.at.time_ns, several, !at_end}, tails.front()};
   }
 
   void on_committed(const model::Committed& c) {
     const OffsetCommit& commit = c.commit;
-    const std::int64_t end = c.progress.partition->high_watermark.offset;
-    if (commit.error != 0 || !commit.answered || end <= 0 || c.connection.info->proxy_leg) return;
+    const std::int64_t high_watermark = c.progress.partition->high_watermark.offset;
+    if (commit.error != 0 || !commit.answered || high_watermark <= 0 || c.connection.info->proxy_leg) return;
     Evidence& group = groups_[*c.progress.group];
-    group.reaches_end = group.reaches_end || commit.offset >= end;
+    group.reaches_end = group.reaches_end || commit.offset >= high_watermark;
     if (group.reaches_end) return;
+    const auto [tail, in_backlog] = tail_of(c);
+    const std::int64_t end = in_backlog ? commit.offset + 1 : high_watermark;
     Position& position = positions_[c.progress];
     const bool new_end = std::exchange(position.end, end) != end;
     if (new_end) ++group.ends;
-    const Tail* const tail = commit.offset == end - 1 ? tail_of(c, end) : nullptr;
-    if (tail == nullptr || std::exchange(position.counted_ns, tail->served_ns) == tail->served_ns) return;
+    if (tail == nullptr || tail->end != end) return;
+    if (std::exchange(position.counted_ns, tail->served_ns) == tail->served_ns) return;
     ++group.short_commits;
     if (commit.offset - 1 == c.previous && commit.first.time_ns - tail->served_ns <= prompt_ns) ++group.prompt_commits;
     group.unambiguous = group.unambiguous || tail->several || (!new_end && commit.offset == c.previous);
@@ -62,19 +68,21 @@ class CommitShort final : public Rule {
         [&](Text& t) {
           t << Quoted{sample->group_name} << ": the group committed the offset of the last fetched record "
             << group.short_commits << " times, and never the one after it: " << who(c) << " committed "
-            << sample->offset << " for " << Partition{sample->topic, sample->partition} << ", whose high watermark was "
-            << sample->offset + 1 << ".";
+            << sample->offset << " for " << Partition{sample->topic, sample->partition}
+            << ", where the next offset was " << sample->offset + 1 << ".";
         });
   }
 
  private:
-  /// The newest response that took a reader to the high watermark, with a record at every offset.
+  /// A response with a record at every offset.
   struct Tail {
     std::int64_t end = -1, served_ns = 0;
-    bool several = false;
+    bool several = false, in_backlog = false;
   };
+  /// The newest two, because a consumer may fetch again before it commits.
+  using Tails = std::array<Tail, 2>;
   struct Evidence {
-    std::uint64_t ends = 0;  ///< The distinct high watermarks at its commits.
+    std::uint64_t ends = 0;  ///< The distinct high watermarks at its commits. In a backlog, the distinct commits.
     std::uint64_t short_commits = 0, prompt_commits = 0;
     bool reaches_end = false, unambiguous = false;
   };
@@ -90,19 +98,25 @@ class CommitShort final : public Rule {
     Stamp at;
   };
 
-  /// Null unless the committing client had been sent the last record.
-  const Tail* tail_of(const model::Committed& c, std::int64_t end) {
+  /// The response to the committing client that ends with the committed offset, or null.
+  /// Also whether one of the client's newest responses ended below the high watermark.
+  std::pair<const Tail*, bool> tail_of(const model::Committed& c) {
     const Tail* newest = nullptr;
+    bool in_backlog = false;
     readers_.each_of(*c.progress.partition, [&](const model::Reader& reader) {
-      const Tail* const tail = c.consumer != nullptr && reader.client == c.consumer ? tails_.find(reader) : nullptr;
-      if (tail == nullptr || tail->end != end || tail->served_ns > c.commit.first.time_ns) return;
-      if (newest == nullptr || tail->served_ns > newest->served_ns) newest = tail;
+      const Tails* const tails = c.consumer != nullptr && reader.client == c.consumer ? tails_.find(reader) : nullptr;
+      if (tails == nullptr) return;
+      for (const Tail& tail : *tails) {
+        in_backlog = in_backlog || tail.in_backlog;
+        if (tail.end <= 0 || tail.end - 1 != c.commit.offset || tail.served_ns > c.commit.first.time_ns) continue;
+        if (newest == nullptr || tail.served_ns > newest->served_ns) newest = &tail;
+      }
     });
-    return newest;
+    return {newest, in_backlog};
   }
 
   model::Readers& readers_ = model().part<model::Readers>();
-  model::Slot<model::Reader, Tail> tails_{model()};
+  model::Slot<model::Reader, Tails> tails_{model()};
   model::Slot<model::Group, Evidence> groups_{model()};
   model::Slot<model::Progress, Position> positions_{model()};
   PerConnection<Sample> samples_{model()};
@@ -114,10 +128,10 @@ KPARSE_RULE(CommitShort, Needs::traffic, .id = "KP-COMMIT-SHORT", .severity = Se
             .scope = RuleScope::group,
             .condition =
                 "A group never commits a high watermark, and for at least 80 % of them commits the offset of the last "
-                "record, which it was sent. This happens after three Fetch responses, or ten if each has only one new "
+                "record, which it was sent. In a backlog, 80 % of its commits are the last offset of a response with "
+                "several records. This happens after three Fetch responses, or ten if each has only one new "
                 "record and is committed within 100 ms. Responses with transaction markers do not count. Reported when "
-                "the connection or the capture "
-                "ends.",
+                "the connection or the capture ends.",
             .why =
                 "A committed offset names the next record to read. The last record is read again after each restart "
                 "or rebalance, and the lag never reaches 0.",
@@ -126,7 +140,7 @@ KPARSE_RULE(CommitShort, Needs::traffic, .id = "KP-COMMIT-SHORT", .severity = Se
                 "not finish that record.",
             .example =
                 "g: the group committed the offset of the last fetched record 3 times, and never the one after it: "
-                "10.0.0.1:50000 (\"t1\") committed 5 for orders-0, whose high watermark was 6.",
+                "10.0.0.1:50000 (\"t1\") committed 5 for orders-0, where the next offset was 6.",
             .sources = "KafkaConsumer.commitSync; flink#2579", .healthy = true);
 
 }  // namespace kparse::lint::kp_commit_short

@@ -12,7 +12,8 @@ KPARSE_RULE(ErrRetry, Needs::exchange, .id = "KP-ERR-RETRY", .severity = Severit
             .condition = "Like KP-ERR-REFUSED, for error codes from which a client can recover. "
                          "CONCURRENT_TRANSACTIONS is only an info until retries have got it for a second.",
             .why = "A correct client recovers on its own, but frequent retries cost time (see KP-ERR-LOOP).",
-            .fix = "Check that the client handles this error before it goes on. A mature library does.",
+            .fix = "The client must not go on as if the request had succeeded. It usually recovers by retrying after a "
+                   "pause, with fresh metadata or after rejoining its group.",
             .example =
                 "Produce to 10.0.0.2:9092 returned NOT_LEADER_OR_FOLLOWER (6) for orders-0: This broker does not act "
                 "as the partition's leader. The client must refresh its metadata and use the leader.",

@@ -26,10 +26,31 @@ class FetchStuck final : public ChangeRule<model::FetchRepeated> {
     run.shown = hit(place, [&](Text& t) {
       t << who(run.first) << " fetched " << Partition{name, p.partition} << " at offset " << p.asked_offset
         << " repeatedly (" << run.times << " times), although each response had records.";
+      if (!repeat.batches.empty()) compare_offsets(t, p.asked_offset, repeat.batches);
     });
   }
 
  private:
+  static void compare_offsets(Text& t, std::int64_t asked, std::span<const model::FetchedBatch> batches) {
+    const std::int64_t first = batches.front().base_offset, last = batches.back().last_offset;
+    if (last < asked || last == INT64_MAX || first > last) return;
+    t << " The complete batches of the last response have ";
+    if (first < 0) {
+      t << "offsets up to " << last;
+    } else if (first == last) {
+      t << "offset " << last;
+    } else {
+      t << "offsets " << first << " to " << last;
+    }
+    t << ", so the next offset is " << last + 1 << ".";
+    const std::int64_t base = batches.back().base_offset;
+    if (asked == last && first != last) {
+      t << " The requested offset is the last one received, without the + 1.";
+    } else if (base > 0 && asked == last + 1 - base) {
+      t << " The requested offset equals that next offset without the base offset (" << base << ").";
+    }
+  }
+
   struct Run {
     Witness first;
     std::uint64_t times = 0;
@@ -47,11 +68,13 @@ KPARSE_RULE(FetchStuck, Needs::traffic, .id = "KP-FETCH-STUCK", .severity = Seve
                 "fetches may be on consecutive connections, except at offset 0 or after a ListOffsets request. A "
                 "fetch at another offset in between (a seek back) resets the count.",
             .why = "The client does not get past what it receives, so the partition's later records are never read.",
-            .fix = "Look first for a finding about that batch, such as KP-CRC, KP-JOINED-STREAMS, KP-ZSTD-FRAMES or "
-                   "KP-COMPACTED. Without one, the client may lack the batch's codec, mishandle a control or empty "
-                   "batch, or seek back after a failure in the application.",
+            .fix = "After a batch, fetch at its baseOffset + lastOffsetDelta + 1, also if it is a control batch or "
+                   "empty. If the client does, look for a finding about that batch, such as KP-CRC, KP-JOINED-STREAMS, "
+                   "KP-ZSTD-FRAMES or KP-COMPACTED. Without one, the client may lack the batch's codec, or seek back "
+                   "after a failure in the application.",
             .example = "10.0.0.1:50000 (\"t1\") fetched orders-0 at offset 5 repeatedly (3 times), although each "
-                       "response had records.",
+                       "response had records. The complete batches of the last response have offsets 5 to 6, so the "
+                       "next offset is 7.",
             .sources = "Dekaf#1717; Dekaf#1727", .options = options);
 
 }  // namespace kparse::lint::kp_fetch_stuck

@@ -24,8 +24,13 @@ class JoinLoop final : public Rule {
     }
     if (!s->given) return;
     s->given = false;
-    if (static_cast<double>(++s->again) < option(0)) return;
-    hit({.group = g.group, .count = s->spoke ? 1 : s->again, .peak = static_cast<double>(s->again)}, [&](Text& t) {
+    if (++s->again == 1) s->first = g.first;
+    if (static_cast<double>(s->again) < option(0)) return;
+    const Place place{.group = g.group,
+                      .at = s->spoke ? nullptr : &s->first,
+                      .count = s->spoke ? 1 : s->again,
+                      .peak = static_cast<double>(s->again)};
+    hit(place, [&](Text& t) {
       t << Quoted{g.group} << ": " << conn().client() << " ignores the member id that it was given (" << s->again
         << " times).";
     });
@@ -41,6 +46,7 @@ class JoinLoop final : public Rule {
  private:
   struct State {
     std::uint64_t again = 0;
+    Stamp first{};
     bool given = false, spoke = false;
   };
   ExpiringRoom room_{*this, "a connection's groups"};
