@@ -7,6 +7,7 @@
 #include <functional>
 #include <random>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "base/support/ascii.h"
@@ -215,6 +216,89 @@ TEST(SnappyDiagnosis, FindsNoBlocksInsideADamagedOne) {
   EXPECT_EQ(mistake_of(header() + big(99) + lookalike.substr(1)).kind, "unexplained");
   const std::string block = raw("abcdefgh"), sized = big(block.size()) + block;
   EXPECT_EQ(mistake_of(header() + sized + big(0x7700) + "\xff" + block.substr(1) + sized).kind, "unexplained");
+}
+
+/// Where the payload begins in the request of findings_of().
+constexpr std::size_t payload_at = 4 + 11 + 8 + 4 + 3 + 4 + 4 + 4 + 61;
+
+/// One literal of 300 bytes, a copy of 20 from 290 bytes back, and a literal with the rest.
+std::string block_with(const std::string& plain, bool big_length, bool big_offset, unsigned literal_base,
+                       unsigned copy_base) {
+  const auto literal = [&](const std::string& bytes) {
+    return '\xf4' + (big_length ? big : little)(bytes.size() - literal_base, 2) + bytes;
+  };
+  return varint(plain.size()) + literal(plain.substr(0, 300)) + static_cast<char>((20 - copy_base) * 4 + 2) +
+         (big_offset ? big : little)(290, 2) + literal(plain.substr(320));
+}
+
+TEST(SnappyDiagnosis, NamesTheMistakesInLiteralsAndCopies) {
+  const std::string record = "\0\0\0\1"s + varint(800) + std::string(400, 'x') + '\0';
+  const std::string plain = varint(2 * record.size()) + record;
+  const std::string words[] = {"literal is big-endian", "copy is big-endian", "literal has its length instead",
+                               "copy has its length instead"};
+  for (unsigned planted = 1; planted < 16; ++planted) {
+    const auto has = [planted](unsigned kind) { return (planted >> kind & 1U) != 0; };
+    const std::string block = block_with(plain, has(0), has(1), has(2) ? 0 : 1, has(3) ? 0 : 1);
+    for (const std::string& payload : {block, xerial(block)}) {
+      const Mistake found = mistake_of(Codec::snappy, last_fields(1) + payload), alone = mistake_of(payload);
+      for (unsigned kind = 0; kind < 4; ++kind)
+        EXPECT_EQ(found.message.find(words[kind]) != std::string::npos, has(kind)) << planted << found.message;
+      const bool in_literal = has(0) || has(2);
+      EXPECT_EQ(found.offset, payload_at + payload.size() - block.size() + (in_literal ? 2 : 305));
+      EXPECT_EQ(found.expected, in_literal ? "f42b01" : "4e2201");
+      // Without records to confirm it, a copy that is too long may as well be damage.
+      EXPECT_EQ(alone.message == found.message, planted != 8) << alone.message;
+    }
+  }
+}
+
+TEST(SnappyDiagnosis, NamesAWrongPreambleWithoutABatch) {
+  const std::string plain = "twenty bytes of text";
+  for (const std::string& preamble : {big(20), little(20), varint(40)}) {
+    const Mistake mistake = mistake_of(xerial(preamble + elements(plain)));
+    EXPECT_NE(mistake.message.find("does not begin with its size"), std::string::npos) << mistake.message;
+    EXPECT_EQ(mistake.expected, "14");
+  }
+}
+
+TEST(SnappyDiagnosis, PointsAtTheImpossibleElement) {
+  struct Case {
+    std::string block;
+    std::size_t offset;
+    std::string words;
+  };
+  const std::string start = "\x0a\x0cwxyz", first = xerial(raw("a valid block"));
+  for (const Case& planted : std::vector<Case>{
+           {start + "\x50xy", 6, "the literal at byte 6 of the block is longer than the rest of the block (2 bytes)"},
+           {start + "\x09\x07", 6, "the copy at byte 6 of the block begins before the start of the output"},
+           {start + "\x09\0"s, 6, "the copy at byte 6 of the block has the offset 0"},
+           {start + "\x16\1", 6, "the copy at byte 6 of the block is cut off"},
+           {start + "\x1d\1", 6, "the copy at byte 6 of the block goes beyond the uncompressed length of 10 bytes"},
+           {start, 0, "the uncompressed length is 10 bytes, but the literals and copies give only 4"},
+           {"\xff\xff", 0, "the uncompressed length is not a valid varint"}}) {
+    const std::string payload = first + big(planted.block.size()) + planted.block;
+    const std::string words = "in xerial block [1], " + planted.words;
+    EXPECT_TRUE(mistake_of(payload).message.starts_with(words)) << mistake_of(payload).message;
+    EXPECT_EQ(mistake_of(payload).offset, first.size() + 4 + planted.offset);
+    const Finding finding = findings_of(Codec::snappy, last_fields(1) + payload).at(0);
+    EXPECT_NE(finding.message.find(words), std::string::npos) << finding.message;
+    EXPECT_EQ(finding.mistakes.at(0).offset, payload_at + first.size() + 4 + planted.offset);
+  }
+}
+
+TEST(CodecDiagnosis, DoesNotStopAtWhatDecoded) {
+  Random random(4);  // NOLINT(cert-*): the test must be repeatable.
+  // A stored or raw block with five bytes, and then one that is invalid. RFC 1951, the LZ4 frame format and RFC 8878.
+  const std::vector<std::tuple<Codec, std::string, std::string>> cases = {
+      {Codec::gzip, "\x1f\x8b\x08\0\0\0\0\0\0\3\0\5\0\xfa\xffhello"s, "\7"},
+      {Codec::lz4, "\x04\x22\x4d\x18\x60\x70\x73\5\0\0\x80hello"s, "\3\0\0\0\0\xff\xff"s},
+      {Codec::zstd, "\x28\xb5\x2f\xfd\0\0\x28\0\0hello"s, "\x0f\0\0"s}};
+  for (const auto& [codec, valid, invalid] : cases) {
+    const Mistake mistake = mistake_of(codec, last_fields(1) + valid + invalid + noise(random, 40));
+    EXPECT_EQ(mistake.kind, "unexplained");
+    EXPECT_GE(mistake.offset, payload_at + valid.size()) << name_of(codec);
+    EXPECT_LE(mistake.offset, payload_at + valid.size() + invalid.size() + 8) << name_of(codec);
+  }
 }
 
 TEST(LayerDiagnosis, SeesThroughEveryCodec) {

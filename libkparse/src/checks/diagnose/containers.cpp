@@ -8,7 +8,7 @@
 #include "base/wire/batch_header.h"
 #include "checks/diagnose/decompressor.h"
 #include "checks/diagnose/layout.h"
-#include "checks/diagnose/snappy_blocks.h"
+#include "checks/diagnose/snappy_elements.h"
 #include "checks/diagnose/snappy_payload.h"
 #include "checks/diagnose/verify.h"
 #include "checks/diagnose/wording.h"

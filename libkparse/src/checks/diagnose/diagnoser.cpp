@@ -12,10 +12,12 @@
 #include "checks/diagnose/excerpt.h"
 #include "checks/diagnose/memory.h"
 #include "checks/diagnose/secret_bytes.h"
+#include "checks/diagnose/snappy_elements.h"
 #include "checks/diagnose/verify.h"
 #include "checks/diagnose/wording.h"
 #include "kparse/api_key.h"
 #include "kparse/convert.h"
+#include "kparse/framing.h"
 
 namespace kparse::diagnose {
 namespace {
@@ -62,6 +64,25 @@ Mistake unexplained(const Edit& stop, const Error& error, bool secret, bool sear
   mistake.decompressed = stop.decompressed;
   mistake.message =
       clause_of_stop(stop, error, secret) + (searched ? "" : "; the search for its cause reached its limit");
+  return mistake;
+}
+
+/// For a batch whose codec has failed with `error`. The offset counts from the start of the batch.
+Mistake where_codec_stops(const BatchBytes& input, const Batch& batch, const Error& error, bool searched) {
+  Edit stop;
+  stop.path = "batches[" + std::to_string(input.index) + "].records";
+  Mistake mistake = unexplained(stop, {}, input.secret, searched);
+  const auto payload_at = static_cast<std::uint64_t>(batch.payload.data() - input.records.data());
+  mistake.offset = payload_at;
+  // A decompressor may read ahead before it refuses the start of another format.
+  if (framing_of(batch.codec, batch.payload) == Framing::unknown) return mistake;
+  mistake.offset = std::clamp(error.offset - batch.position, payload_at, payload_at + batch.payload.size());
+  if (batch.codec != Codec::snappy || error.code != Code::corrupt) return mistake;
+  if (const auto fault = find_snappy_fault(batch.payload)) {
+    mistake.message.replace(0, mistake.message.find(';'), "the snappy data is corrupt: " + fault->message);
+    mistake.offset = payload_at + fault->offset;
+    mistake.length = fault->length;
+  }
   return mistake;
 }
 
@@ -215,12 +236,12 @@ class Diagnoser::Inquiry {
   }
 
   /// Call it before any search, with the size of the subject in bytes.
-  void begin_search(std::size_t size) {
+  void begin_search(Subject& subject, std::size_t size) {
     if (learns()) {
       // This keeps the cost of damage in proportion to that of decoding it.
       const std::uint64_t earned = 32 + size / 128;
       of_.run_steps_ = std::min(steps_of_run, of_.run_steps_ + earned);
-      if (!of_.memory_->allows_search(*key_, earned, is_scarce())) return;
+      if (!of_.memory_->allows_search(*key_, earned, is_scarce()) && !is_promising(subject)) return;
     }
     const bool is_known = key_ && of_.memory_->knows_container(*key_);
     left_ = lent_ = is_known ? of_.message_steps_ : std::min(of_.run_steps_, of_.message_steps_);
@@ -255,6 +276,15 @@ class Diagnoser::Inquiry {
  private:
   [[nodiscard]] bool is_scarce() const noexcept { return of_.run_steps_ < steps_of_run / 2; }
   [[nodiscard]] bool learns() const noexcept { return key_ && of_.learns_; }
+
+  /// Earlier damage with the same symptom must not hide an encoder's mistake.
+  [[nodiscard]] bool is_promising(Subject& subject) {
+    if (is_scarce()) return false;
+    std::uint64_t steps = of_.message_steps_;
+    const bool has_habit = may_have_habit(subject, steps);
+    of_.run_steps_ -= of_.message_steps_ - steps;
+    return has_habit;
+  }
 
   void end_search(bool charges_run) noexcept {
     if (charges_run) of_.run_steps_ -= std::min(of_.run_steps_, lent_ - left_);
@@ -323,7 +353,7 @@ Diagnosis Diagnoser::message(const MessageBytes& input) {
   std::vector<Candidate> candidates = inquiry.recall(subject);
   const bool is_recalled = !candidates.empty();
   if (!is_recalled) {
-    inquiry.begin_search(input.bytes.size());
+    inquiry.begin_search(subject, input.bytes.size());
     candidates = inquiry.search(&subject);
   }
   const bool appended = candidates.empty() ? merely_padded : plausible && candidates.front().front().only_trims;
@@ -392,7 +422,7 @@ Diagnosis Diagnoser::batch(const BatchBytes& input, const Batch* batch, const Er
   std::vector<Candidate> candidates = inquiry.recall(subject);
   const bool is_legacy = sound && batch->magic < 2;
   if (candidates.empty()) {
-    inquiry.begin_search(sound ? batch->payload.size() : 0);
+    inquiry.begin_search(subject, sound ? batch->payload.size() : 0);
     if (const auto found = sound ? inquiry.find_container(*batch, input.records) : std::nullopt) {
       Mistake& mistake = result.mistakes.emplace_back();
       mistake.kind = found->kind;
@@ -419,12 +449,12 @@ Diagnosis Diagnoser::batch(const BatchBytes& input, const Batch* batch, const Er
     if (add_once(result, std::move(mistake)) && keeps_corrected_) keep_correction(result, subject, candidate.front());
   }
   if (!result.mistakes.empty() || !sound) return result;
-  Edit stop = trace_failure(subject, true).stop;
-  if (error.limit == Limit::payload) {  // The codec has failed.
-    stop = {};
-    stop.path = "batches[" + std::to_string(input.index) + "].records";
-    stop.offset = static_cast<std::size_t>(batch->payload.data() - input.records.data());
+  if (error.limit == Limit::payload) {
+    Mistake& stop = result.mistakes.emplace_back(where_codec_stops(input, *batch, error, inquiry.was_thorough()));
+    locate(stop, outer, batch_at + static_cast<std::size_t>(stop.offset), static_cast<std::size_t>(stop.length), {});
+    return result;
   }
+  const Edit stop = trace_failure(subject, true).stop;
   locate_edit(result.mistakes.emplace_back(unexplained(stop, {}, input.secret, inquiry.was_thorough())), stop);
   return result;
 }

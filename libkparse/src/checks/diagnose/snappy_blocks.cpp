@@ -2,9 +2,9 @@
 #include "checks/diagnose/snappy_blocks.h"
 
 #include <algorithm>
-#include <array>
 
 #include "checks/diagnose/layout.h"
+#include "checks/diagnose/snappy_elements.h"
 #include "kparse/varint.h"
 
 namespace kparse::diagnose {
@@ -23,23 +23,11 @@ bool spend(std::uint64_t& steps, std::uint64_t cost) noexcept {
 /// Adds the literal or copy at the end of `block` to it. Returns false if there is no valid one.
 bool add_element(Bytes bytes, SnappyBlock& block) noexcept {
   if (block.end == bytes.size()) return false;
-  const unsigned type = bytes[block.end] & 3U, upper = bytes[block.end] >> 2U;
-  const std::array<std::size_t, 4> operand_sizes = {upper < 60 ? 0 : upper - 59, 1, 2, 4};
-  const std::size_t operand_size = operand_sizes[type];
-  if (operand_size >= bytes.size() - block.end) return false;
-  const std::uint64_t operand = little_endian(bytes.subspan(block.end + 1, operand_size));
-  block.end += 1 + operand_size;
-  if (type == 0) {
-    const std::uint64_t length = (operand_size == 0 ? upper : operand) + 1;
-    if (length > bytes.size() - block.end) return false;
-    block.end += static_cast<std::size_t>(length);
-    block.uncompressed += static_cast<std::size_t>(length);
-    return true;
-  }
-  const std::uint64_t distance = type == 1 ? (upper >> 3U << 8U) + operand : operand;
-  if (distance == 0 || distance > block.uncompressed) return false;
-  block.uncompressed += type == 1 ? 4 + (upper & 7U) : upper + 1;
-  ++block.copies;
+  const SnappyElement element = snappy_element(bytes.subspan(block.end));
+  if (!element.is_possible(bytes.size() - block.end, block.uncompressed)) return false;
+  block.end += static_cast<std::size_t>(element.size());
+  block.uncompressed += static_cast<std::size_t>(element.length);
+  block.copies += element.is_literal ? 0 : 1;
   return true;
 }
 

@@ -28,10 +28,4 @@ void each_block_sequence(Bytes payload, std::uint64_t& steps, const std::functio
 /// The size that these bytes produce, if they are exactly what follows the declared size in a block.
 [[nodiscard]] std::optional<std::size_t> size_produced_by(Bytes elements, std::uint64_t& steps) noexcept;
 
-[[nodiscard]] inline std::uint32_t little_endian(Bytes bytes) noexcept {
-  std::uint32_t value = 0;
-  for (std::size_t i = bytes.size(); i-- > 0;) value = value << 8U | bytes[i];
-  return value;
-}
-
 }  // namespace kparse::diagnose

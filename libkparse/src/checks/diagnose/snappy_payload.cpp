@@ -8,6 +8,7 @@
 
 #include "checks/diagnose/decompressor.h"
 #include "checks/diagnose/excerpt.h"
+#include "checks/diagnose/snappy_elements.h"
 #include "checks/diagnose/snappy_framing.h"
 #include "kparse/framing.h"
 
@@ -40,6 +41,7 @@ class SnappySearch {
 
   std::optional<ContainerMistake> find() {
     if (auto found = other_codec_in_blocks()) return found;
+    if (auto found = wrong_elements()) return found;
     if (auto found = wrong_declared_size()) return found;
     return wrong_framing();
   }
@@ -73,10 +75,19 @@ class SnappySearch {
     return std::nullopt;
   }
 
+  /// A payload without xerial framing is taken for one block.
+  [[nodiscard]] std::vector<Bytes> enclosed_blocks() const { return parts_.empty() ? std::vector{payload_} : parts_; }
+
+  std::optional<ContainerMistake> wrong_elements() {
+    auto found = find_element_mistake(payload_, enclosed_blocks(), decompressor_.steps());
+    if (!found) return found;
+    // Only the block's size confirms the lengths of copies, and one damaged byte can make it fit.
+    return (is_content_ ? holds_content(found->corrected) : found->message != whole_copy_words) ? found : std::nullopt;
+  }
+
   /// A block with a wrong size at its start does not delimit itself, so its end must be known.
   std::optional<ContainerMistake> wrong_declared_size() {
-    if (!is_content_) return std::nullopt;
-    const std::vector<Bytes> blocks = parts_.empty() ? std::vector{payload_} : parts_;
+    const std::vector<Bytes> blocks = enclosed_blocks();
     for (const std::size_t width : {0U, 1U, 2U, 3U, 4U}) {
       std::string stream(xerial_header);
       std::optional<ContainerMistake> found;
@@ -89,6 +100,11 @@ class SnappySearch {
         const bool is_int32 = written == encoded(static_cast<std::int64_t>(*size), {});
         // Then the block is right, and other bytes precede it.
         if (written.ends_with(right) && written != right && !is_int32) return false;
+        // Damage can give a block any size. Without a check of the content, only a known form shows a mistake.
+        const bool is_zigzag = written == encoded(static_cast<std::int64_t>(*size), {Encoding::Format::zigzag_varint});
+        const bool is_known =
+            is_int32 || (width == 4 && little_endian(block.first(width)) == *size) || (!parts_.empty() && is_zigzag);
+        if (!is_content_ && !is_known) return false;
         append_block(stream, bytes_of(right + std::string(text(elements))));
         if (!found && written != right)
           found = {"container",
@@ -99,7 +115,7 @@ class SnappySearch {
                    right};
         return true;
       };
-      if (!std::ranges::all_of(blocks, correct) || !found || !holds_content(stream)) continue;
+      if (!std::ranges::all_of(blocks, correct) || !found || (is_content_ && !holds_content(stream))) continue;
       found->corrected = std::move(stream);
       return found;
     }
@@ -212,12 +228,10 @@ std::string clause_of_failure(Bytes payload, const Error& error) {
   if (error.code == Code::tooDense)
     return "the payload would exceed the limit on the compression ratio (raise --max-ratio)";
   if (error.code == Code::noMemory) return "there is not enough memory to decompress the payload";
-  if (framing_of(Codec::snappy, payload) != Framing::xerial)
-    return "the payload has no whole xerial header, and is not a valid raw snappy block";
   if (error.code == Code::truncated)
     return "the payload is truncated, or a length is wrong: a block should have " + std::to_string(error.need) +
            " bytes, but the payload ends after " + std::to_string(error.have);
-  return "a xerial block or its length is corrupt";
+  return "the length of a xerial block is not positive, or a later header has a version below 1";
 }
 
 }  // namespace
@@ -244,9 +258,11 @@ Mistake diagnose_snappy(Bytes payload, const Error& error) {
     locate(mistake, {payload}, found->offset, found->length, found->right);
   } else {
     mistake.kind = "unexplained";
-    mistake.message =
-        clause_of_failure(payload, error) + (steps > 0 ? "" : "; the search for its cause reached its limit");
-    locate(mistake, {payload}, static_cast<std::size_t>(std::min<std::uint64_t>(error.offset, payload.size())), 0, {});
+    const auto fault = error.code == Code::corrupt ? find_snappy_fault(payload) : std::nullopt;
+    mistake.message = (fault ? fault->message : clause_of_failure(payload, error)) +
+                      (steps > 0 ? "" : "; the search for its cause reached its limit");
+    const auto stop = static_cast<std::size_t>(std::min<std::uint64_t>(error.offset, payload.size()));
+    locate(mistake, {payload}, fault ? fault->offset : stop, fault ? fault->length : 0, {});
   }
   return mistake;
 }

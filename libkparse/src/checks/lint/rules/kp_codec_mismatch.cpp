@@ -3,6 +3,7 @@
 #include <initializer_list>
 
 #include "kparse/record_walk.h"
+#include "checks/diagnose/snappy_elements.h"
 #include "checks/lint/records/batch_rule.h"
 #include "protocol/records/message.h"
 #include "checks/lint/compression/lz4_content_size.h"
@@ -45,7 +46,7 @@ class CodecMismatch final : public BatchRule {
                                                           : Codec::none;
     const std::string name(name_of(b.codec));
     if (seen == b.codec || (seen == Codec::none && !b.opened.empty()))
-      return (e.code == Code::truncated ? "a truncated " : "a corrupt ") + name + " stream";
+      return (e.code == Code::truncated ? "a truncated " : "a corrupt ") + name + " stream" + fault(b, e);
     if (seen != Codec::none) return std::string(name_of(seen));
     if (is_plain(b)) return "uncompressed records";
     if (b.codec != Codec::snappy) {
@@ -54,7 +55,12 @@ class CodecMismatch final : public BatchRule {
       throw_if_no_memory(as_snappy);
       if (!as_snappy) return "raw snappy";
     }
-    return "no " + name + " stream";
+    return "no " + name + " stream" + fault(b, e);
+  }
+  static std::string fault(const Batch& b, const Error& e) {
+    const bool is_corrupt_snappy = b.codec == Codec::snappy && e.code == Code::corrupt;
+    const auto found = is_corrupt_snappy ? diagnose::find_snappy_fault(b.payload) : std::nullopt;
+    return found ? ": " + found->message : "";
   }
   static bool is_plain(const Batch& b) noexcept {
     if (b.magic < 2) {
@@ -79,8 +85,8 @@ KPARSE_RULE(CodecMismatch, WithContent{Needs::message},
                 "A batch is marked as compressed and its CRC is correct, but it cannot be decompressed: it contains "
                 "another codec's data, uncompressed records, or no valid stream.",
             .why = "The records cannot be read.",
-            .fix = "In the producer, compress only the records, which follow the record count, with the codec that "
-                   "the attributes name.",
+            .fix = "In the producer, write a valid stream of the codec that the attributes name. kparse dump "
+                   "--annotate shows the parts of the stream beside their bytes.",
             .example = "Batch at orders-0 offset 0 is marked as zstd but contains zeros only. The broker responded "
                        "with UNKNOWN_SERVER_ERROR (-1).",
             .sources = "kafkajs#911; kafkajs#971");
