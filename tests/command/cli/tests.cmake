@@ -16,7 +16,7 @@ if(KPARSE_TOOLS)
     foreach(test budget paste containers search filters terminal assignments draft_produce topic_ids log_segments typed_headers overview
                  overwriting result_files unfinished large_archives header_report header_copies header_fates header_resends cut_records frame_details suggested_commands
                  cut_latency cut_paste hints cited_packets kept_files sheets url_credentials record_selections fates batches shared_client_ids separate help
-                 annotate fragments authors_input client_versions queued_latency file_modes status unknown_tags inferred_names)
+                 annotate group_payloads fragments authors_input client_versions queued_latency file_modes status unknown_tags inferred_names)
       add_test(NAME cli_${test} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/${test}_test.py)
       set_tests_properties(cli_${test} PROPERTIES ENVIRONMENT KPARSE=$<TARGET_FILE:kparse_command>)
     endforeach()

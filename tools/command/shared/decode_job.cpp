@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "analysis/annotate/cut_body.h"
+#include "checks/diagnose/group_payload.h"
 #include "command/shared/decode_command.h"
 #include "command/shared/message_name.h"
 #include "kparse/diagnosis.h"
@@ -20,6 +21,27 @@ namespace {
 std::string_view topic_of(const DecodeJob& job, Bytes batches, const RecordOptions& options) {
   if (!job.topic.empty()) return job.topic;
   return InternalLogDetector().add(batches, {.max_batch = options.max_batch, .max_ratio = options.max_ratio});
+}
+
+/// Only the consumer protocol's payloads are described by the schema.
+std::vector<Mistake> mistakes_in_payload(ProgramSet& programs, std::string_view kind, Bytes bytes, bool has_failed) {
+  const bool is_assignment = kind == "consumer-assignment";
+  if (!is_assignment && kind != "consumer-subscription") return {};
+  const auto payload = is_assignment ? ConsumerProtocol::Payload::assignment : ConsumerProtocol::Payload::subscription;
+  if (diagnose::is_other_group_payload(programs, payload, bytes)) {
+    Mistake other;
+    other.message = is_assignment ? "the bytes decode exactly as a subscription, but not as an assignment"
+                                  : "the bytes decode exactly as an assignment, but not as a subscription";
+    return {other};
+  }
+  if (!has_failed) return {};
+  if (ConsumerProtocol().lacks_version(payload, bytes)) {
+    Mistake missing;
+    missing.message = "the two version bytes at the start are missing";
+    return {missing};
+  }
+  diagnose::Diagnoser diagnoser;
+  return diagnose::diagnose_group_payload(diagnoser, payload, bytes).mistakes;
 }
 
 }  // namespace
@@ -52,6 +74,7 @@ std::string JobDecoder::run(const DecodeJob& job, Bytes bytes, JsonWriter& out) 
       }
       if (!dump_.payload(out, job.name, job.version, job.api_key, bytes, error_) && !error_)
         error_ = {.code = Code::badValue, .limit = Limit::payload};
+      mistakes_ = mistakes_in_payload(checks_, job.name, bytes, static_cast<bool>(error_));
       return "";
     }
   }

@@ -269,9 +269,9 @@ int DecodePrinter::print(const DecodeJob& job, Bytes bytes, const JsonWriter& js
 void DecodePrinter::report_problems(const std::string& label, std::size_t offset, bool failed) {
   findings_.print(context_.diagnostics, label, failed);
   for (const Mistake& mistake : decoder_.mistakes())
-    context_.diagnostics.illustrated(true, "header set",
+    context_.diagnostics.illustrated(failed, label.empty() ? "header set" : label,
                                      (&mistake == decoder_.mistakes().data() ? "" : "or ") + mistake.message,
-                                     excerpt_text(mistake));
+                                     mistake.field.empty() ? "" : excerpt_text(mistake));
   const bool is_explained = !decoder_.mistakes().empty() && decoder_.mistakes().front().kind != "unexplained";
   if (findings_.locates_failure() || is_explained) return;
   for (const Note& note : decoder_.notes()) {
