@@ -47,8 +47,8 @@ def fetch_response(records):
 
 
 class Annotate(KparseCase):
-    def fetched(self, records, **script):
-        answer = {"responses": [{"topic": "t", "partitions": [{"records": {"hex": records.hex()}}]}]}
+    def fetched(self, records, topic="t", **script):
+        answer = {"responses": [{"topic": topic, "partitions": [{"records": {"hex": records.hex()}}]}]}
         step = {"request": "Fetch", "version": 4, "body": {}, "answer": answer}
         return self.craft("fetch.pcap", {"steps": [step], **script})
 
@@ -104,6 +104,46 @@ class Annotate(KparseCase):
         view = self.response_view(self.fetched(batch(payload, 2, codec=2)))
         self.assertRegex(view, r'(?s)only the first 12 bytes.*value = "hello".*the batch is broken')
 
+    def test_a_corrupt_snappy_block_is_shown_unless_it_may_be_secret(self):
+        def view(content, topic="t", damage=0):
+            records = bytearray(batch(XERIAL + sized(b"\x7f" + content + b"\xf4\xff\xffQZJXKVQZ"), codec=2))
+            records[17] ^= damage
+            return spelled(self.response_view(self.fetched(bytes(records), topic)))
+
+        self.assertIn(b"QZJXKVQZ".hex(), view(b"\x10hello"))
+        # The copy completes the name of a secret header.
+        for hidden in (
+            view(b"\x1cwordpass\x01\x08"),
+            view(b"\x14Cookie"),
+            view(b"\x10hello", "__consumer_offsets"),
+            view(b"\x10hello", damage=1),
+        ):
+            self.assertNotIn(b"JXK".hex(), hidden)
+
+    def test_the_partial_last_batch_is_shown_unless_it_may_be_secret(self):
+        def packed(plain):
+            block = snappy_literal(plain)
+            return (0, plain), (1, gzip.compress(plain, 0)[:-8]), (2, block), (2, XERIAL + sized(block))
+
+        whole = batch(record(b"first"))
+        for codec, payload in packed(record(b"hello world")):
+            records = whole + batch(payload, codec=codec)[:-3]
+            view = self.response_view(self.fetched(records))
+            self.assertIn(records.hex(), spelled(view))
+            self.assertRegex(view, r"batch \(cut.*\n.*baseOffset = 0\n.*batchLength = ")
+            self.assertNotIn(b"hello".hex(), spelled(self.response_view(self.fetched(records, "__consumer_offsets"))))
+        for codec, payload in packed(record(b"v", [(b"Cookie", b"QZJXKVQZ")])):
+            view = self.response_view(self.fetched(whole + batch(payload, codec=codec)[:-2]))
+            self.assertNotIn(b"JXK".hex(), spelled(view))
+
+    def test_a_wrong_batch_length_does_not_reveal_the_next_batch(self):
+        secret = gzip.compress(record(b"v" * 99, [(b"Cookie", b"QZJXKVQZ")]))
+        plain = record(b"hello")
+        for codec, payload in (1, gzip.compress(plain)), (2, snappy_literal(plain)), (2, XERIAL + sized(b"\1\0a")):
+            first = batch(payload, codec=codec)
+            view = self.response_view(self.fetched(first[:8] + numbers("i", 999) + first[12:] + batch(secret, codec=1)))
+            self.assertNotIn(secret[10:16].hex(), spelled(view))
+
     def test_gzip(self):
         view = self.response_view(self.fetched(batch(gzip.compress(record(b"hello")), codec=1)))
         self.assertEqual(spelled(view, decompressed=True), record(b"hello").hex())
@@ -147,6 +187,26 @@ class Annotate(KparseCase):
         for view in views:
             self.assertIn("size = ", view)
             self.assertNotIn(b"JXK".hex(), spelled(view), view)
+
+    def test_bytes_that_the_reader_skips_reveal_no_secret(self):
+        plain, secret = record(b"v"), record(b"v", [(b"Cookie", b"QZJXKVQZ")])
+
+        def lz4(data):
+            return bytes.fromhex("04224d18604082") + (len(data) | 1 << 31).to_bytes(4, "little") + data + bytes(4)
+
+        zstd = bytes.fromhex("28b52ffd20") + bytes([len(plain)]) + (len(plain) << 3 | 1).to_bytes(3, "little") + plain
+        skippable = bytes.fromhex("502a4d18") + len(secret).to_bytes(4, "little") + secret
+        for data in (
+            batch(snappy_literal(plain + secret), count=0, codec=2),
+            batch(lz4(plain + secret), count=0, codec=3),
+            batch(lz4(plain) + secret, codec=3),
+            batch(lz4(plain) + lz4(secret), codec=3),
+            batch(gzip.compress(plain) + secret, codec=1),
+            batch(zstd + skippable, codec=4),
+        ):
+            capture = self.fetched(data)
+            self.assertIn(b"JXK".hex(), spelled(self.response_view(capture, "--secrets", "show")))
+            self.assertNotIn(b"JXK".hex(), spelled(self.response_view(capture)), data.hex())
 
     def test_options(self):
         capture = self.fetched(batch(record(b"hello", [(b"id", b"value")])))

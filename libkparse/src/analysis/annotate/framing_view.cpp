@@ -110,6 +110,9 @@ class PartRows final : public FramingVisitor {
     const Bytes own = payload_.subspan(part.offset, part.size);
     const auto [name, shows] = label_of_part(part.kind);
     const bool is_content = part.kind == Part::data || part.kind == Part::unreadable;
+    is_skipped_ = has_lz4_ended_ || part.kind == Part::unreadable || previous_ == Part::zstd_skippable_size;
+    has_lz4_ended_ = has_lz4_ended_ || part.kind == Part::lz4_end_mark;
+    previous_ = part.kind;
     if (is_content && data_ == CompressedData::secret_and_broken) {
       ended_ = true;
       return content(payload_.subspan(part.offset), depth_, name);
@@ -139,7 +142,11 @@ class PartRows final : public FramingVisitor {
 
   void content(Bytes bytes, std::size_t depth, std::string_view name) {
     if (data_ == CompressedData::omitted) return rows_.omit(bytes, depth, name);
-    rows_.raw(bytes, depth, name, data_ != CompressedData::shown);
+    if (data_ == CompressedData::shown_and_broken) return rows_.unread(bytes, depth, name, false);
+    constexpr std::size_t too_short_for_secret = 8;
+    const bool is_safe =
+        data_ == CompressedData::shown_if_read && (!is_skipped_ || bytes.size() <= too_short_for_secret);
+    rows_.raw(bytes, depth, name, data_ != CompressedData::shown && !is_safe);
   }
 
   HexRows& rows_;
@@ -147,7 +154,9 @@ class PartRows final : public FramingVisitor {
   std::size_t depth_;
   CompressedData data_;
   std::uint64_t blocks_ = 0, decompressed_ = 0;
-  bool ended_ = false, no_memory_ = false;
+  Part previous_ = Part::data;
+  bool is_skipped_ = false;  ///< Decompression skips the current part.
+  bool has_lz4_ended_ = false, ended_ = false, no_memory_ = false;
 };
 
 }  // namespace

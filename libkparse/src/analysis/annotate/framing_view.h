@@ -13,6 +13,8 @@ namespace kparse::analysis {
 /// Compression leaves much of the text as it is, so the compressed data is as secret as the records.
 enum class CompressedData : std::uint8_t {
   shown,
+  shown_if_read,     ///< What decompression skips is secret, such as the bytes after an LZ4 frame.
+  shown_and_broken,  ///< More of it is printed.
   omitted,
   secret,
   /// Besides, a block's length may be wrong, so that the fields after that block would be read from the data.

@@ -191,6 +191,8 @@ class HexView::Fields {
   }
 
   void batches(Bytes set, std::size_t depth, std::uint64_t missing) {
+    // A broker may cut the last batch of a response anywhere.
+    if (part_.message->kind == Kind::response) missing = UINT64_MAX;
     if (guide_.whole_records()) return view_.records_.record_set(set, depth, guide_.topic(), missing);
     if (view_.json_.options().bytes == BytesAs::nothing) return rows_.omit(set, depth, "a part of the snapshot");
     rows_.raw(set, depth, "a part of the snapshot", redacts_);

@@ -11,6 +11,7 @@
 #include "analysis/annotate/framing_view.h"
 #include "analysis/render/human.h"
 #include "base/support/ascii.h"
+#include "checks/diagnose/snappy_elements.h"
 #include "kparse/convert.h"
 #include "kparse/headers.h"
 #include "kparse/record_walk.h"
@@ -62,7 +63,16 @@ struct RecordView::Verdict {
   Batch batch;
   Error error;
   bool cut = false;
-  bool has_secret = false;
+  bool has_secret = false;  ///< One of the records that the reader has visited.
+  std::size_t visited = 0;
+
+  /// A count that is too low leaves records unvisited, without an error.
+  [[nodiscard]] bool covers(Bytes records) const noexcept {
+    if (batch.magic != 2) return true;
+    for (std::size_t index = 0; index < visited; ++index)
+      take_front(records, EntryFields(records, {}).whole_record_size());
+    return records.empty();
+  }
 };
 
 bool RecordView::is_internal() const noexcept { return is_internal_topic(topic_); }
@@ -80,6 +90,7 @@ RecordView::Verdict RecordView::check(Bytes batch) {
     Verdict verdict;
     RecordMask mask;
     void record(const Batch& /*batch*/, const Record& r) {
+      ++verdict.visited;
       verdict.has_secret = verdict.has_secret || &mask.apply(r) != &r || view->is_internal_secret(r.key, r.value);
     }
     void end_batch(const Batch& b, const Error& error) noexcept {
@@ -201,6 +212,22 @@ void RecordView::key_and_value(Bytes rest, const Verdict& verdict, std::size_t d
   unread(entry.rest(), depth, "not decoded", is_wrapper);
 }
 
+/// Whether the compressed data of a broken or cut batch can be searched for secrets, and has none.
+bool RecordView::may_show_unread(Bytes payload, const Decompressed& plain, const Verdict& verdict) const {
+  const Batch& b = verdict.batch;
+  // With a wrong length, the payload may take in other batches. Those of the older formats also nest.
+  if (topic_.empty() || is_internal() || b.magic != 2 || (!verdict.cut && !b.crc_valid)) return false;
+  if (may_start_credential(payload) || may_start_credential(plain.data)) return false;
+  if (!plain.error) return !verdict.cut || b.codec == Codec::snappy;
+  if (plain.error.code != Code::corrupt && plain.error.code != Code::truncated) return false;
+  // Only gzip gives the start of a cut block. Snappy leaves its literals as they are, so the search above saw them.
+  if (b.codec != Codec::snappy) return b.codec == Codec::gzip && plain.error.code == Code::truncated;
+  constexpr std::size_t longest_name = 64, most = 16U << 20U;
+  std::string output(text(plain.data.last(std::min(plain.data.size(), longest_name))));
+  const auto fault = diagnose::read_up_to_fault(payload.subspan(plain.error.offset), output, most);
+  return fault && (!verdict.cut || fault->ends_early) && !may_start_credential(bytes_of(output));
+}
+
 void RecordView::compressed(Bytes payload, const Verdict& verdict, std::size_t depth) {
   // Kafka refuses a compressed message inside another.
   if (rows_.position.decompressed) return unread(payload, depth, "compressed records", true);
@@ -211,14 +238,17 @@ void RecordView::compressed(Bytes payload, const Verdict& verdict, std::size_t d
                  b.magic == 0 ? Lz4Header::lenient : limits.lz4_header);
   throw_if_no_memory(plain.error);
 
-  const bool is_unread = verdict.cut || verdict.error;
+  const bool is_unread = verdict.cut || verdict.error || plain.error || !verdict.covers(plain.data);
   const bool has_secret_word =
       plain.error && (is_internal() || unread_bytes_may_be_secret(payload) || unread_bytes_may_be_secret(plain.data));
-  const CompressedData shown = options_.bytes == BytesAs::nothing ? CompressedData::omitted
-                               : options_.show_secrets            ? CompressedData::shown
-                               : has_secret_word                  ? CompressedData::secret_and_broken
-                               : verdict.has_secret || is_unread  ? CompressedData::secret
-                                                                  : CompressedData::shown;
+  const bool is_hidden =
+      !options_.show_secrets && (verdict.has_secret || (is_unread && !may_show_unread(payload, plain, verdict)));
+  const CompressedData shown = options_.bytes == BytesAs::nothing          ? CompressedData::omitted
+                               : has_secret_word && !options_.show_secrets ? CompressedData::secret_and_broken
+                               : is_hidden                                 ? CompressedData::secret
+                               : plain.error && !verdict.cut               ? CompressedData::shown_and_broken
+                               : options_.show_secrets || plain.error      ? CompressedData::shown
+                                                                           : CompressedData::shown_if_read;
   annotate_framing(rows_, b.codec, payload, depth, shown, limits.max_batch);
   if (plain.data.empty()) return;
 

@@ -42,6 +42,7 @@ class RecordView {
 
   [[nodiscard]] Verdict check(Bytes batch);
   [[nodiscard]] bool is_internal_secret(Bytes key, Bytes value);
+  [[nodiscard]] bool may_show_unread(Bytes payload, const Decompressed& plain, const Verdict& verdict) const;
   [[nodiscard]] bool is_internal() const noexcept;
 
   HexRows& rows_;
