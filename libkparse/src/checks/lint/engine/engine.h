@@ -234,6 +234,7 @@ struct Engine final : Observer, Desk {
     if (p.witness) at = p.witness->at;
     found_at_ = p.at ? *p.at : at;
     const bool first = add(findings_, rule, n, p, c, api, found_at_);
+    if (!first) outcomes_.add_repeat(record_pass_.current());
     if (!first) note_stored();
     if (listener_ && !first) tell();
     return first;

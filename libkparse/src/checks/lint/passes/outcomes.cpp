@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "checks/lint/passes/outcomes.h"
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 
@@ -8,6 +9,7 @@
 #include "checks/lint/engine/trust.h"
 #include "checks/lint/errors/error_severity.h"
 #include "checks/lint/records/bad_batches.h"
+#include "model/error_code.h"
 #include "model/fate/fate_evidence.h"
 
 namespace kparse::lint {
@@ -21,6 +23,16 @@ constexpr std::string_view rules_with_outcome[] = {
     "KP-REC-TRUNC",      "KP-SEQ-NEG",          "KP-VARINT-RANGE", "KP-ZSTD-VER"};
 
 constexpr std::string_view rules_about_request[] = {"KP-ACKS-INVALID", "KP-TOPIC-ID-ZERO", "KP-VER-RANGE"};
+
+constexpr std::size_t most_undecided = 50'000;
+
+/// Other errors, such as a change of leader or a missing permission, come before the broker looks at the batch.
+bool judges_batch(std::int16_t code) noexcept {
+  constexpr std::int16_t unsupported_for_message_format = 43, unsupported_compression_type = 76;
+  return code == 0 || code == error_code::unknown_server_error || code == error_code::corrupt_message ||
+         code == error_code::invalid_record || code == unsupported_for_message_format ||
+         code == unsupported_compression_type;
+}
 
 std::string with_error(std::int16_t code) {
   const ErrorAdvice* const known = error_advice(code);
@@ -60,9 +72,9 @@ void Outcomes::add(int rule, const JudgedBatch& batch) {
       findings_.set_outcome(finding, outcome_in_log(field, *batch.facts, effect), false);
     return;
   }
-  if (const Asked* const request = desk_.traffic().exchange; request != nullptr)
-    awaited_[*request].push_back(
-        {finding, std::string(wire_form(field.topic)), field.partition, effect.of_consumers()});
+  if (undecided_.size() >= most_undecided) undecided_.clear();  // An endless run drops findings without notice.
+  undecided_[finding] = {effect.of_consumers(), {}, effect.is_known && !effect.is_refused};
+  await(finding, field);
   if (!effect.is_known) return;
   // The broker has other reasons to refuse several batches, or zstd before Produce v7, and checks those first.
   const bool is_acceptable = batch.facts->bytes.size() == field.records.size() &&
@@ -74,6 +86,24 @@ void Outcomes::add(int rule, const JudgedBatch& batch) {
     findings_.set_outcome(finding, (is_acceptable ? " Kafka 4.4 stores such a batch." : "") + effect.of_consumers(),
                           true);
   }
+}
+
+void Outcomes::await(std::uint64_t finding, const RecordsSeen& field) {
+  const Asked* const request = desk_.traffic().exchange;
+  if (request == nullptr || !request->answer_expected) return;
+  std::vector<Awaited>& awaited = awaited_[*request];
+  if (std::ranges::find(awaited, finding, &Awaited::finding) == awaited.end())
+    awaited.push_back({finding, std::string(wire_form(field.topic)), field.partition});
+}
+
+void Outcomes::await_repeat(const JudgedBatch& batch) {
+  if (batch.field == nullptr || batch.field->via != Via::produce || findings_.last() == nullptr) return;
+  const auto entry = undecided_.find(findings_.last()->order);
+  if (entry == undecided_.end()) return;
+  const auto& [finding, undecided] = *entry;
+  await(finding, *batch.field);
+  // The finding must again be able to explain a refusal.
+  if (!undecided.response.empty()) findings_.set_outcome(finding, undecided.response, undecided.is_storable);
 }
 
 void Outcomes::note_response(const ProduceAnswered& response) {
@@ -99,11 +129,16 @@ void Outcomes::rewrite_findings() {
   const std::vector<Awaited> answered = std::exchange(answered_, {});
   if (!desk_.trust().is_read_correctly() || !desk_.trust().has_its_request()) return;
   for (const Awaited& one : answered) {
+    const auto entry = undecided_.find(one.finding);
+    if (entry == undecided_.end()) continue;
+    Undecided& undecided = entry->second;
     const bool is_stored = one.error == 0;
+    undecided.response = is_stored ? " The broker stored it." + undecided.consumers
+                                   : " The broker responded" + with_error(one.error) + '.';
     findings_.set_outcome(
-        one.finding,
-        is_stored ? " The broker stored it." + one.consumers : " The broker responded" + with_error(one.error) + '.',
+        one.finding, undecided.response,
         is_stored || error_advice(one.error) == nullptr || error_advice(one.error)->severity < Severity::error);
+    if (judges_batch(one.error)) undecided_.erase(entry);
   }
 }
 

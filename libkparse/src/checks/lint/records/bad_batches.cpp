@@ -183,9 +183,11 @@ std::string way_past(const Batch& batch, std::optional<std::int64_t> next_base) 
   const std::int64_t last = saturated_sum(batch.base_offset, batch.magic < 2 ? 0 : batch.last_offset_delta);
   const std::string end = std::to_string(last);
   if (batch.magic < 2) return " It ends at offset " + end + ", so " + past(saturated_sum(last, 1)) + '.';
-  // Damage may have changed lastOffsetDelta, so the count must confirm it.
-  const bool is_confirmed = !model::has_wrong_crc(batch) || std::int64_t{batch.last_offset_delta} + 1 == batch.count;
-  if (is_confirmed && last >= batch.base_offset) {
+  // Compaction leaves fewer records than offsets, but never more. With a wrong CRC, either field may be damaged.
+  const std::int64_t offset_count = std::int64_t{batch.last_offset_delta} + 1;
+  const bool is_confirmed = model::has_wrong_crc(batch) ? offset_count == batch.count : offset_count >= batch.count;
+  const bool overlaps_next = next_base && *next_base > batch.base_offset && *next_base <= last;
+  if (is_confirmed && !overlaps_next && last >= batch.base_offset) {
     const std::string offsets =
         last > batch.base_offset ? "offsets " + std::to_string(batch.base_offset) + " to " : "offset ";
     return " It has " + offsets + end + ", so " + past(saturated_sum(last, 1)) + '.';

@@ -26,8 +26,8 @@ KPARSE_RULE(AcksInvalid, Needs::message,
             .condition = "A Produce request of version 2 or later has an acks value other than -1, 0 or 1. Larger "
                          "values were legal before Kafka 0.9.",
             .why = "Kafka refuses such a request.", .fix = "Set acks to all, 1 or 0.",
-            .example = "Produce request has acks=2: only -1 (all), 0 and 1 are valid. The broker responded without "
-                       "an error.",
+            .example = "Produce request has acks=2: only -1 (all), 0 and 1 are valid. The broker responded with "
+                       "INVALID_REQUIRED_ACKS (21).",
             .sources = "kop#1875; ProduceRequest.json");
 
 }  // namespace kparse::lint::kp_acks_invalid
