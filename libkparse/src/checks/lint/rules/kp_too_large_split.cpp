@@ -24,7 +24,7 @@ KPARSE_RULE(TooLargeSplit, Needs::traffic, .id = "KP-TOO-LARGE-SPLIT", .severity
             .scope = RuleScope::batch,
             .condition =
                 "A Produce response has MESSAGE_TOO_LARGE (10) or RECORD_LIST_TOO_LARGE (18) for a partition, and the "
-                "client sends the batch's first record again, with its timestamp, in a batch of fewer records.",
+                "client sends as many records again in smaller batches, among them the batch's first and last.",
             .why = "The client recovers on its own, but each split costs a rejected request.",
             .fix = "Lower batch.size below max.message.bytes.",
             .example = "10.0.0.1:50000 (\"t1\") splits a batch of 83 bytes for orders that was too large.",
