@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The memory of earlier searches must save steps, and not change what is named.
+#include <random>
+
 #include "planted_batches.h"
 #include "planted_messages.h"
 
@@ -114,6 +116,24 @@ TEST(RememberedMistakes, DamageIsSeldomSearchedAndHidesNoLaterMistake) {
               "width");
   diagnoser.set_sender(2);
   EXPECT_EQ(diagnoses_of(damaged_batch(0), diagnoser).at(0).text(), diagnoses_of(damaged_batch(0)).at(0).text());
+}
+
+/// Each record has a wide header count, and then random bytes.
+std::string batch_with_junk(std::mt19937& random) {
+  std::string bytes = NaiveEncoder("width", "records.headers").batch(numbered_batch(1));
+  for (std::size_t at = 0; (at = bytes.find("tenant", at)) != std::string::npos;)
+    for (const std::size_t end = at + 11; at < end; ++at) bytes[at] = static_cast<char>(random() | 0x80U);
+  return bytes.replace(17, 4, big_endian(crc32c(view(bytes).subspan(21)), 4));
+}
+
+TEST(RememberedMistakes, DamageWithTheSameSymptomHidesNoMistake) {
+  std::mt19937 random(1);  // NOLINT(cert-*): the test must be repeatable.
+  diagnose::Diagnoser diagnoser;
+  diagnoser.set_sender(1);
+  for (int number = 0; number < 500; ++number) (void)diagnoses_of(batch_with_junk(random), diagnoser);
+  ASSERT_GT(diagnoser.cut_short(), 400U);
+  const std::string mistaken = NaiveEncoder("width", "records.headers").batch(numbered_batch(1));
+  EXPECT_EQ(diagnoses_of(mistaken, diagnoser).at(0).mistakes.at(0).kind, "width");
 }
 
 }  // namespace

@@ -152,6 +152,7 @@ class FailedStep(unittest.TestCase):
         for request in (produce(**none), add_partition(49, -1), add_offsets(49, -1), end(producer=-1)):
             self.reports([init(14), request], request["request"], "InitProducerId", 14)
         self.reports([init(14, None), produce(name=None, **none)], "Produce", "InitProducerId", 14)
+        self.quiet([init(31, None), produce(name=None, **none)])  # It may go on without idempotence.
         self.quiet([init(14, None), produce(name=None, baseSequence=-1, **none)])
         self.quiet(two_brokers([init(14, None)], [produce(name=None, **none)]))
         self.quiet([init(14), add_partition(), produce(), end()])
@@ -180,7 +181,7 @@ class FailedStep(unittest.TestCase):
 
     def test_a_commit_after_a_refused_write(self):
         start = [init(), add_partition()]
-        self.reports([*start, produce(10), end()], "EndTxn", "Produce", 10)
+        self.reports([*start, produce(10), end()], "EndTxn", "Produce", 10, "notice")
         self.reports([init(), add_offsets(), commit_in_transaction(22), end()], "EndTxn", "TxnOffsetCommit", 22)
         self.quiet([*start, produce(10), end(False), add_partition(), end()])
         self.quiet([*start, produce(10), produce(), end()])
@@ -238,9 +239,13 @@ class GroupPayload(unittest.TestCase):
     def test_another_leader_shows_whether_it_fails(self):
         lead, leave = self.lead(self.VERSION_0, self.SHORT), step("LeaveGroup", 1, {"groupId": "g"}, {})
         self.assertEqual(self.severities("other", lead, leave), ["error", "info"])
-        self.assertEqual(self.severities("other", lead), ["error", "info"])
+        self.assertEqual(self.severities("other", lead), ["notice", "info"])  # It may reconnect.
         self.assertEqual(self.severities("other", lead, as_member("SyncGroup", 1), leave), ["info"])
         self.assertEqual(self.severities("other", self.lead(self.SHORT, self.SHORT), leave), ["info"])
+
+    def test_a_tolerated_flaw_hides_no_other(self):
+        lead = self.lead(self.SHORT, "000000000005ffff41")
+        self.assertEqual(self.severities("other", lead, as_member("SyncGroup", 1)), ["error", "info"])
 
     def test_only_java_fails_on_an_empty_assignment(self):
         steps = self.lead(self.VERSION_0, self.VERSION_0), as_member("SyncGroup", 1)

@@ -81,8 +81,6 @@ std::string JobDecoder::run(const DecodeJob& job, Bytes bytes, JsonWriter& out) 
   return "";
 }
 
-// JSON (decode --header-set): The object has `headers`, as a record does. If the set does not decode, these are the
-// headers before the error, and `mistakes` is added, as in a finding. Such a set lacks `headers` if it may hold a secret.
 void JobDecoder::header_set(Bytes bytes, JsonWriter& out) {
   const JsonOptions& options = dump_.options();
   const auto [headers, error] = decode_header_set(bytes);
@@ -167,6 +165,8 @@ void JobDecoder::body(const Message& m, int version, Bytes bytes, JsonWriter& ou
 // JSON (decode and encode): For a single message with both `--message` and `--version`, `kparse decode` prints the
 // body, [as in `kparse dump`](#dump). If the message has a header, the line has `headerVersion`, `header` and `body`.
 // For any other messages, each line has `.message`, `.version`, `body`, the header's members and `.findings`.
+// JSON (decode and encode): With `--header-set`, the object has `headers`, as a record does. If the set does not decode,
+// these are the headers before the error, or missing if they may hold a secret, and `mistakes` is added.
 std::string JobDecoder::with_header(const Message& m, int version, Bytes bytes, JsonWriter& out) {
   HeaderOf header_of;
   if (std::string wrong = resolve_header(m, version, header_of); !wrong.empty()) return wrong;

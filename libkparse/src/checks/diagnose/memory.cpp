@@ -58,8 +58,10 @@ bool Memory::allows_search(const Key& key, std::uint64_t earned, bool is_scarce)
     history->wasted_steps -= std::min(history->wasted_steps, earned);
     return history->wasted_steps <= most;
   };
+  const bool is_new = find({key.symptom, key.sender}) == nullptr;
   const bool for_sender = is_within({key.symptom, key.sender}, max_waste_of_sender);
-  return is_within({key.symptom, std::nullopt}, is_scarce ? max_waste_of_sender : max_waste_of_all) && for_sender;
+  const bool for_all = is_within({key.symptom, std::nullopt}, is_scarce ? max_waste_of_sender : max_waste_of_all);
+  return for_sender && (for_all || (is_new && !is_scarce));
 }
 
 void Memory::add_explanation(const Key& key, const Explanation& explanation, std::uint64_t steps) {

@@ -36,23 +36,20 @@ class Search {
  public:
   Search(Subject& subject, std::uint64_t& steps) : subject_(subject), steps_(steps) {}
 
-  // Up to the first mistake, every assumption reads the same as none. So only the sites before the failure matter.
   std::vector<Fit> run() && {
-    const Reading as_is = read_with(subject_, {}, steps_, {.sites = &sites_});
-    if (as_is.fits || as_is.decodes) return {};
-    for (const Assumption& layout : subject_.other_layouts()) attempt(layout);
-    std::set<std::uint32_t> keys;
     std::vector<Site> fields;
-    for (const Site& site : sites_)
-      if (keys.insert(field_key(site)).second) fields.push_back(site);
-    try_throughout(fields);
-    for (const Site& site : fields) try_at(site, Scope::field, field_key(site));
+    if (!try_habits(fields)) return {};
     const bool is_complete = has_repeated_mistake() || try_occurrences();
     try_swaps(fields);
     // The counts come last, because they take the most steps.
     if (!counts_are_ruled_out()) try_counts(fields);
     if (!is_complete && fits_.empty()) steps_ = 0;
     return std::move(fits_);
+  }
+
+  [[nodiscard]] bool finds_habit() && {
+    std::vector<Site> fields;
+    return read_with(subject_, {}, steps_).records <= 1 && try_habits(fields) && !fits_.empty();
   }
 
   /// The attempts of run() that the leads name. A mistake at one occurrence may now be at another of its field.
@@ -80,6 +77,20 @@ class Search {
   }
 
  private:
+  /// Tries the mistakes that are made at every occurrence of a field. Returns false if the subject decodes as it is.
+  // Up to the first mistake, every assumption reads the same as none. So only the sites before the failure matter.
+  bool try_habits(std::vector<Site>& fields) {
+    const Reading as_is = read_with(subject_, {}, steps_, {.sites = &sites_});
+    if (as_is.fits || as_is.decodes) return false;
+    for (const Assumption& layout : subject_.other_layouts()) attempt(layout);
+    std::set<std::uint32_t> keys;
+    for (const Site& site : sites_)
+      if (keys.insert(field_key(site)).second) fields.push_back(site);
+    try_throughout(fields);
+    for (const Site& site : fields) try_at(site, Scope::field, field_key(site));
+    return true;
+  }
+
   [[nodiscard]] bool has_repeated_mistake() const noexcept { return std::ranges::any_of(fits_, is_repeated); }
   [[nodiscard]] bool counts_are_ruled_out() const noexcept {
     return std::ranges::any_of(fits_, [](const Fit& f) { return rules_out_count(f) && f.reading.oddities == 0; });
@@ -370,6 +381,8 @@ Found search(Subject& subject, std::uint64_t& steps) {
   found.explanation.contents = {contents_of(subject, found.candidates.front().front())};
   return found;
 }
+
+bool may_have_habit(Subject& subject, std::uint64_t& steps) { return Search(subject, steps).finds_habit(); }
 
 bool Explanation::merge(const Explanation& other) {
   constexpr std::size_t max_contents = 256;

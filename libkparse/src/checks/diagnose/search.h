@@ -46,6 +46,10 @@ struct Found {
 /// It stops early if `steps` reaches 0.
 [[nodiscard]] Found search(Subject& subject, std::uint64_t& steps);
 
+/// The cheap first part of search(): whether a mistake fits that is made at every occurrence of a field, from the
+/// first record on.
+[[nodiscard]] bool may_have_habit(Subject& subject, std::uint64_t& steps);
+
 /// As search(), but it tries only the leads. Empty unless they explain these bytes as well as they did earlier ones.
 /// A mistake in only one or two places may hide a likelier one, so if `is_strict` it also needs similar contents.
 [[nodiscard]] std::vector<Candidate> recall(Subject& subject, const Explanation& earlier, bool is_strict,

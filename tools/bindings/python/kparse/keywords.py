@@ -134,6 +134,8 @@ class DecodeOptions(_ValueOptions, total=False):
     """The file holds the bytes themselves, even if it looks like text."""
     records: bool | None
     """The bytes are record batches."""
+    header_set: bool | None
+    """The bytes are the headers of one record, from their count on."""
     payload: str | None
     """The bytes are the content of a field, such as consumer-assignment. Nothing in it is redacted."""
     api_key: _Number | None

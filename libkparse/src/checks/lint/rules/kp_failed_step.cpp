@@ -210,8 +210,9 @@ class FailedStep final : public StepRule {
       if (f.dependency->step == api_key::add_partitions_to_txn)
         return {f.epoch == batch.producer_epoch && is_for_partition(f) ? Proof::refusal : Proof::none};
       // A producer without idempotence has the id -1 too. Its sequence is -1, or in some libraries always 0.
+      // A client may fall back to that after a final error.
       const bool is_idempotent = id != nullptr || batch.producer_id >= 0 || batch.base_sequence > 0 ||
-                                 (batch.base_sequence == 0 && is_here(f));
+                                 (batch.base_sequence == 0 && is_here(f) && leaves_outcome_open(f.code));
       return is_idempotent ? use_of_init(f, batch.producer_id, batch.producer_epoch) : Use{};
     });
   }
@@ -257,7 +258,9 @@ class FailedStep final : public StepRule {
     if (f.epoch != call.producer_epoch) return {};
     if (call.kind != TxnCall::Kind::end) return {f.target.group == call.group ? Proof::refusal : Proof::none};
     // Through another connection, the producer may have aborted that transaction.
-    return call.committed && transaction->connection == conn().number ? Use{Proof::refusal, " to commit"} : Use{};
+    if (!call.committed || transaction->connection != conn().number) return {};
+    // The application may have given those records up, or written them elsewhere.
+    return {f.dependency->step == api_key::produce ? Proof::doubtful : Proof::refusal, " to commit"};
   }
 
   void on_txn_response(const model::TxnResponded& response) {
@@ -327,7 +330,8 @@ KPARSE_RULE(
         "transaction; any request after a SASL step; Fetch after ListOffsets, OffsetFetch or the end of its session. "
         "The request must use a value of the failed response, such as generation -1, or the broker must refuse it for "
         "the missing step, or the capture must rule out another attempt. Pipelined requests and failures before a gap "
-        "do not count. A join or InitProducerId that is refused after a failed FindCoordinator is only a notice.",
+        "do not count. A commit after a refused Produce, and a join or InitProducerId that is refused after a failed "
+        "FindCoordinator, are only notices.",
     .why = "The client takes a failure for a success. It cannot make progress, or it loses records or guarantees.",
     .fix = "Check every error code of a response before using its other fields.",
     .example =

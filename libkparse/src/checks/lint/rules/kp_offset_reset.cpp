@@ -39,8 +39,9 @@ KPARSE_RULE(
     OffsetReset, Needs::traffic, .id = "KP-OFFSET-RESET", .severity = Severity::warning, .scope = RuleScope::client,
     .condition =
         "A consumer gets OFFSET_OUT_OF_RANGE (1) from Fetch, and within 60 s fetches that partition at another offset.",
-    .why = "Usually auto.offset.reset chooses the new position. Going forward skips records; "
-           "going back may process records again.",
+    .why =
+        "Usually auto.offset.reset chooses the new position. Going forward skips records; "
+        "going back may process records again.",
     .fix =
         "If records were skipped, compare the topic's retention with the consumer's lag. If they are read again, "
         "look for a recreated topic, an unclean leader election or a client that computes a wrong offset. "

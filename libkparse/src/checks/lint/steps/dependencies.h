@@ -59,7 +59,7 @@ struct Dependency {
        {txn_offset_commit},
        {invalid_txn_state, transaction_abortable},
        "Commit offsets only after their group has been added to the transaction."},
-      {produce, {end_txn}, {}, "The transaction lacks those records: send them again, or abort it."},
+      {produce, {end_txn}, {}, "Unless that is intended, send those records again, or abort the transaction."},
       {txn_offset_commit, {end_txn}, {}, "The transaction lacks those offsets: abort it."},
       {sasl_handshake, {}, {}, "Close the connection after a failed SaslHandshake."},
       {sasl_authenticate, {}, {}, "Close the connection after a failed login."},
