@@ -2,11 +2,14 @@
 """new_client_test.py KPARSE: the facts that findings state about the usual mistakes of a new client."""
 
 import json
+import struct
 import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
+
+from kit.encoding import crc32c, varint
 
 KPARSE = sys.argv.pop(1)
 LOST = [{"gap": 60}, {"gap": 30, "from": "server"}]
@@ -73,6 +76,48 @@ class NewClient(unittest.TestCase):
             (message,) = messages("KP-ERR-REFUSED", [request])
             self.assertNotIn("empty string", message)
 
+    def test_a_timestamp_without_a_meaning(self):
+        for timestamp in (-8589934592, -2):
+            request = step("ListOffsets", 5, topics(timestamp=timestamp), topics(errorCode=35))
+            (message,) = messages("KP-ERR-REFUSED", [request])
+            self.assertEqual(f"timestamp is {timestamp}" in message, timestamp < -2, message)
+            self.assertEqual("ApiVersions" in message, timestamp == -2, message)
+
+    def test_a_consumer_with_a_replica_id(self):
+        for software, replica, is_named in (("mine", 0, True), ("mine", -1, False), ("apache-kafka-java", 0, False)):
+            versions = step("ApiVersions", 3, {"clientSoftwareName": software, "clientSoftwareVersion": "1"}, {})
+            request = fetch(0, 0, 1)
+            request["body"]["replicaId"] = replica
+            request["answer"]["responses"][0]["partitions"] = [{"partitionIndex": 0, "errorCode": 75}]
+            (message,) = messages("KP-ERR-RETRY", [versions, request])
+            self.assertEqual("has a replica id" in message, is_named, message)
+
+    def test_a_member_that_keeps_generation_minus_1(self):
+        member = {"groupId": "g", "memberId": "m"}
+        join = step("JoinGroup", 5, member, {"generationId": 3, "memberId": "m"})
+        sync = step("SyncGroup", 3, {**member, "generationId": -1}, {"errorCode": 22})
+        (message,) = messages("KP-ERR-RETRY", [join, sync])
+        self.assertIn("had generation -1, and the member had last been given 3", message)
+
+    def test_mistakes_in_a_compressed_batch(self):
+        def message_about(rule, payload, checked=None):
+            header = struct.pack(">hiqqqhii", 2, 0, 5, 5, -1, -1, -1, 1)
+            batch = struct.pack(">ibI", -1, 2, crc32c(header + (checked or payload))) + header + payload
+            data = [{"index": 0, "records": {"hex": (struct.pack(">qi", 0, len(batch)) + batch).hex()}}]
+            body = {"acks": 1, "topicData": [{"name": "t", "partitionData": data}]}
+            return messages(rule, [step("Produce", 7, body, {})])[0]
+
+        fields = b"\0\0\0" + varint(-1) + varint(90) + b"v" * 90 + b"\0"
+        record = varint(len(fields)) + fields
+
+        def snappy(added):
+            """A literal of 4 bytes, a long one, and one of 3."""
+            middle = record[4:-3]
+            return bytes([len(record), 12, *record[:4], 240, len(middle) - 1 + added, *middle, 8, *record[-3:]])
+
+        self.assertIn("before the records are compressed", message_about("KP-CRC", snappy(0), record))
+        self.assertIn("a long snappy literal has its length", message_about("KP-CODEC-MISMATCH,KP-ENCODING", snappy(1)))
+
     def test_the_offsets_of_a_stuck_fetch(self):
         for arguments, ending in (
             ((2, 0, 3), "next offset is 3. The requested offset is the last one received, without the + 1."),
@@ -124,10 +169,11 @@ class NewClient(unittest.TestCase):
 
     def test_the_only_request_is_malformed(self):
         compact_client_id = "00000016 0012 0004 00000001 04 72626b 00 04 72626b 04 302e31 00"
-        result = lint("KP-ENCODING", [{"bytes": {"hex": compact_client_id}}], closedBy="server")
-        self.assertEqual(
-            (len(result["findings"]), result["verdict"]["doubt"]), (1, "no Kafka request could be decoded")
-        )
+        for server in ("10.0.0.9:9092", "10.0.0.9:39190"):
+            result = lint("KP-ENCODING", [{"bytes": {"hex": compact_client_id}}], closedBy="server", server=server)
+            self.assertEqual(
+                (len(result["findings"]), result["verdict"]["doubt"]), (1, "no Kafka request could be decoded")
+            )
 
 
 if __name__ == "__main__":

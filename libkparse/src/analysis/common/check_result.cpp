@@ -35,9 +35,9 @@ HowMuch how_much_was_seen(const RunStats& run, CheckOutcome outcome) {
   if (run.packets == 0 && !doubt.empty()) return {"unreadable", "no packet could be read"};
   if (run.packets == 0) return {"empty", "there are no packets"};
   if (doubt.empty()) doubt = std::move(outcome.doubt);
-  if (doubt.empty() && run.analysed_nothing()) doubt = "there is no Kafka traffic to check";
   // A finding may be about a request that was too malformed to be counted as one.
   const bool found_without_selection = !outcome.found.empty() && as_typed(run.selected).empty();
+  if (doubt.empty() && run.analysed_nothing() && !found_without_selection) doubt = "there is no Kafka traffic to check";
   if (doubt.empty() && run.judged_requests.value_or(run.connections.with_requests) == 0)
     doubt = found_without_selection ? "no Kafka request could be decoded" : "there is no Kafka request to check";
   if (run.connections.kafka == 0 && !run.connections.encrypted.empty()) return {"encrypted", doubt};

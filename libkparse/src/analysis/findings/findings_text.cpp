@@ -86,7 +86,7 @@ std::string printed_totals(const std::vector<Finding>& findings) {
   std::vector<std::string> totals;
   for (const auto& [id, counts] : rules)
     if (counts.second > counts.first) totals.push_back(fmt::format("{} ×{}", id, human_count(counts.second)));
-  const std::string text = "Findings that were printed above are not repeated.";
+  const std::string text = "A finding that was printed above appears again only with new facts.";
   return totals.empty() ? text : fmt::format("{} Some occurred again, in total: {}.", text, fmt::join(totals, ", "));
 }
 

@@ -11,15 +11,20 @@
 #include <vector>
 
 #include "base/wire/batch_header.h"
+#include "kparse/records.h"
 
 namespace kparse::diagnose {
 
 class CrcExplanation {
  public:
-  /// `rest`: the records from the batch or message on, `size` bytes of which are it. `legacy`: CRC-32 of magic 0 and 1.
-  CrcExplanation(Bytes rest, std::size_t size, bool legacy, std::int64_t largest_time)
-      : rest_(rest), entry_(rest.first(size)), legacy_(legacy), time_(largest_time) {
-    crc_at_ = legacy ? message_format::crc.at : batch_format::crc.at;
+  /// `rest`: the records from the batch or message on, `size` bytes of which are it.
+  CrcExplanation(Bytes rest, std::size_t size, const Batch& batch, std::int64_t largest_time)
+      : rest_(rest),
+        entry_(rest.first(size)),
+        decompressed_(batch.codec != Codec::none ? batch.opened : Bytes()),
+        legacy_(batch.magic < 2),
+        time_(largest_time) {
+    crc_at_ = legacy_ ? message_format::crc.at : batch_format::crc.at;
     from_ = crc_at_ + 4;
     stored_ = load_be<std::uint32_t>(entry_.data() + crc_at_);
     range_ = entry_.subspan(from_);
@@ -82,6 +87,8 @@ class CrcExplanation {
       if (r.from < r.to && r.to <= end && fits(Bytes(unsealed).subspan(r.from, r.to - r.from))) return std::string(r.text);
     if (!legacy_ && end > batch_format::header_size && fits(entry_.subspan(batch_format::header_size)))
       return "it matches if the range is only the records";
+    if (!legacy_ && !decompressed_.empty() && fits_uncompressed())
+      return "it matches if it is computed before the records are compressed";
     if (rest_.size() >= end + 4 && fits(rest_.subspan(from_, end + 4 - from_)))
       return "it matches if the range ends 4 bytes past the batch";
     if (!legacy_) {
@@ -93,6 +100,16 @@ class CrcExplanation {
       }
     }
     return {};
+  }
+  /// The codec may or may not have been in the attributes by then.
+  [[nodiscard]] bool fits_uncompressed() const {
+    constexpr std::uint8_t codec_bits = 7;
+    const Bytes header = entry_.first(batch_format::header_size).subspan(from_);
+    std::vector<std::uint8_t> plain(header.begin(), header.end());
+    plain.insert(plain.end(), decompressed_.begin(), decompressed_.end());
+    if (fits(plain)) return true;
+    plain[1] &= static_cast<std::uint8_t>(~codec_bits);
+    return fits(plain);
   }
   [[nodiscard]] bool fits(Bytes b) const noexcept { return crc(b) == stored_; }
 
@@ -179,7 +196,7 @@ class CrcExplanation {
            ", are zeros";
   }
 
-  Bytes rest_, entry_, range_;
+  Bytes rest_, entry_, decompressed_, range_;
   bool legacy_;
   std::int64_t time_;
   std::size_t crc_at_ = 0, from_ = 0;

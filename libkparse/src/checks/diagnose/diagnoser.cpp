@@ -461,7 +461,7 @@ Diagnosis Diagnoser::batch(const BatchBytes& input, const Batch* batch, const Er
 
 Diagnosis Diagnoser::checksum(const BatchBytes& input, const Batch& batch, std::int64_t largest_time) {
   const std::size_t size = std::min(input.records.size(), static_cast<std::size_t>(batch.batch_length) + log_overhead);
-  CrcExplanation explanation(input.records, size, batch.magic < 2, largest_time);
+  CrcExplanation explanation(input.records, size, batch, largest_time);
   Diagnosis result;
   Mistake& mistake = result.mistakes.emplace_back();
   const auto [why, data_is_right] = explanation.cause();

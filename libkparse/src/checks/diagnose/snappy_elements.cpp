@@ -86,11 +86,18 @@ struct XerialBlocks final : FramingVisitor {
 };
 
 /// Each is a bit in a set, by its index in `slip_words`.
-enum Slip : std::uint8_t { big_endian_length = 1, big_endian_offset = 2, whole_literal = 4, whole_copy = 8 };
+enum Slip : std::uint8_t {
+  big_endian_length = 1,
+  big_endian_offset = 2,
+  whole_literal = 4,
+  whole_copy = 8,
+  whole_long_literal = 16,
+};
 constexpr std::string_view slip_words[] = {"the length of a snappy literal is big-endian instead of little-endian",
                                            "the offset of a snappy copy is big-endian instead of little-endian",
                                            "a snappy literal has its length instead of its length minus 1",
-                                           whole_copy_words};
+                                           whole_copy_words,
+                                           "a long snappy literal has its length instead of its length minus 1"};
 
 /// Corrects the tag and the number after it. False if an encoder with these slips cannot have written them.
 bool correct_head(std::span<char> head, unsigned slips) noexcept {
@@ -99,7 +106,9 @@ bool correct_head(std::span<char> head, unsigned slips) noexcept {
   if ((tag & 3U) == 1) return true;  // It has one byte of offset, and its length has another base.
   const std::span<char> number = head.subspan(1);
   if ((slips & (is_literal ? big_endian_length : big_endian_offset)) != 0) std::ranges::reverse(number);
-  if ((slips & (is_literal ? whole_literal : whole_copy)) == 0) return true;
+  unsigned whole_length = is_literal ? whole_literal : whole_copy;
+  if (is_literal && !number.empty()) whole_length |= whole_long_literal;
+  if ((slips & whole_length) == 0) return true;
   if (!is_literal || number.empty()) {
     head[0] = static_cast<char>(tag - 4);
     return tag >= 4;

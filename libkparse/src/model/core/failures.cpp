@@ -262,6 +262,7 @@ void Failures::on_group_response(const GroupResponse& response) {
   const GroupCall& call = response.call;
   if (Failure* const failure = call.whole ? add_error(response.answer.error) : nullptr) {
     add_member(*failure, response.member, call.generation);
+    if (response.answer.error == error_code::illegal_generation) failure->set(Fact::generation, call.generation);
     if (response.answer.error == error_code::invalid_session_timeout)
       failure->set_known(Fact::limit_ms, call.session_timeout_ms);
   }
@@ -283,6 +284,7 @@ void Failures::on_offset_commit(const OffsetCommit& commit) {
   if (failure == nullptr) return;
   const Group* const group = groups_.find(commit.group);
   add_member(*failure, group != nullptr ? groups_.find(*group, commit.member) : nullptr, commit.generation);
+  if (commit.error == error_code::illegal_generation) failure->set(Fact::generation, commit.generation);
   if (!commit.member.empty() || commit.generation != -1) return;
   failure->set(Fact::generation, -1);
   const Client* const client = traffic_.connection->from;

@@ -10,7 +10,7 @@
 
 #include "kparse/api_key.h"
 #include "checks/lint/errors/broker_messages.h"
-#include "checks/lint/errors/empty_strings.h"
+#include "checks/lint/errors/odd_values.h"
 #include "checks/lint/errors/error_severity.h"
 #include "checks/lint/engine/rule.h"
 #include "checks/lint/text/subject.h"
@@ -52,7 +52,7 @@ class ErrorRule : public Rule {
 
   void begin_request(const Conn&, const Request& r) override {
     messages_.remember_secrets(r);
-    if (severity == Severity::error || severity == Severity::notice) empty_strings_.remember(r);
+    if (severity == Severity::error || severity == Severity::notice) odd_values_.remember(r);
   }
 
   void on_coordinator(const CoordinatorTold& c) override {
@@ -104,14 +104,16 @@ class ErrorRule : public Rule {
           t << (quote.empty() ? ":" : ".") << quote << " ";
           const model::Explanation why = explain(e);
           if (!why.facts.empty()) t << why.facts << " ";
-          t << empty_strings_.sentence(e.code);
+          const std::string odd_value = odd_values_.sentence(e.code);
+          t << odd_value;
+          const bool guesses = quote.empty() && odd_value.empty();
           if (harmless && e.code == error_code::out_of_order_sequence_number) {
             t << "An earlier batch had just been refused, so the client must send this one again after it.";
           } else if (e.code == error_code::not_enough_replicas && exchange() && exchange()->transactional) {
             t << "In a transaction, the leader also sends this while it cannot verify the transaction with its "
                  "coordinator. If it persists, check the coordinator and the in-sync replicas.";
           } else {
-            t << (why.next.empty() ? advice(e, quote.empty() ? a.advice_in(api) : a.without_guess_in(api)) : why.next);
+            t << (why.next.empty() ? advice(e, guesses ? a.advice_in(api) : a.without_guess_in(api)) : why.next);
           }
           if (severity == Severity::error && quote.empty() && r->api_key == api_key::produce) mention_infos(t, e.code);
         });
@@ -151,7 +153,7 @@ class ErrorRule : public Rule {
   const model::Failures& failures_ = model().template part<model::Failures>();
   model::Topics& topics_ = model().template part<model::Topics>();
   BrokerMessages messages_{desk_};
-  EmptyStrings empty_strings_{desk_};
+  OddValues odd_values_{desk_};
   std::vector<LookedFor> looked_for_;
   std::uint64_t serial_ = 0, conn_ = 0;   ///< of the answer that they are in
   std::string of_transaction_;

@@ -27,6 +27,17 @@ Subject subject_of(const Diagnosis& diagnosis) noexcept {
 
 bool only_brokers(const LintOptions& options) { return values_of(options, *find_rule(encoding_rule)).front() != 0; }
 
+/// A client's first request, by its exact size, its API key and a possible version.
+bool is_api_versions(const NotAFrame& first) noexcept {
+  constexpr std::size_t size_field = 4, shortest = 12;
+  constexpr std::uint16_t versions = 16;
+  const std::uint8_t* const at = first.bytes.data();
+  return first.from == Side::client && first.bytes.size() >= shortest &&
+         load_be<std::uint32_t>(at) == first.bytes.size() - size_field &&
+         load_be<std::int16_t>(at + size_field) == api_key::api_versions &&
+         load_be<std::uint16_t>(at + size_field + 2) < versions;
+}
+
 // Baselines store the causes, so each rule keeps the form that it had without a diagnosis.
 std::string stable_cause(std::string_view rule, const Diagnosis& diagnosis, const Mistake& mistake) {
   const Subject about = subject_of(diagnosis);
@@ -296,8 +307,8 @@ void Diagnoses::report_impossible_header(const Request& request) {
 
 void Diagnoses::diagnose_unframed(const NotAFrame& bytes) {
   const Conn& c = *desk_.conn();
-  const bool is_kafka =
-      bytes.kafka || (bytes.first && (desk_.traffic().brokers().is_kafka(c.server()) || only_brokers(desk_.options())));
+  const bool is_kafka = bytes.kafka || (bytes.first && (desk_.traffic().brokers().is_kafka(c.server()) ||
+                                                        only_brokers(desk_.options()) || is_api_versions(bytes)));
   if (!is_kafka || c.lost[static_cast<std::size_t>(bytes.from)] || name_foreign(bytes.bytes).sure) return;
   // After a wrong size, later requests are read from the wrong place.
   if (bytes.from == Side::client && follows_malformed_request(c)) return;
@@ -355,7 +366,7 @@ void Diagnoses::diagnose_with_right_crc(const Batch& batch, std::int32_t index, 
   constexpr std::size_t largest_message = 1U << 20U;
   diagnose::BatchBytes input = bytes_of_batch(batch.position, index);
   if (input.message.size() > largest_message || batch.draft) return;
-  diagnose::CrcExplanation crc(input.records, log_overhead + static_cast<std::size_t>(batch.batch_length), false,
+  diagnose::CrcExplanation crc(input.records, log_overhead + static_cast<std::size_t>(batch.batch_length), batch,
                                batch.max_timestamp);
   if (!crc.cause().data_is_right) return;
   std::vector<std::uint8_t> copy(input.message.begin(), input.message.end());

@@ -64,7 +64,7 @@ KPARSE_RULE(Crc, Needs::message, .id = "KP-CRC", .severity = Severity::error, .s
             .fix = "For a fetched batch, check the broker's disks and any proxy on the way, since brokers verify the "
                    "checksum before they store a batch. If only some produced batches are affected, check proxies, "
                    "network devices and memory. If all are, compute CRC-32C (CRC-32 for magic 0 and 1) last, over "
-                   "everything after the checksum field.",
+                   "everything after the checksum field, with the records compressed.",
             .example = "Batch at orders-0 offset 100: the checksum is 0xd97c4a65, but the computed value is "
                        "0x83db2e23 (it matches if attribute bit 3 (LogAppendTime) is flipped: the header was edited "
                        "after the checksum was computed). Java's consumer stops at it, and librdkafka's reads it. It "
