@@ -32,6 +32,7 @@ def run(*arguments, **environment):
 
 
 steps = [produce([batch() for _ in range(random.randint(1, 4))]) for _ in range(400)]
+intact = list(written)  # Lint does not judge the records of a batch with a wrong CRC.
 steps.append(produce([batch() | {'crcValid': False}]))
 with tempfile.TemporaryDirectory() as folder:
     script, capture = folder + '/script.json', folder + '/capture.pcapng'
@@ -80,4 +81,4 @@ with tempfile.TemporaryDirectory() as folder:
             mistake.update(expected='', excerpt='*' * len(mistake['excerpt']))
         finding['message'] = re.sub(r': ".*"(?= \()', '', finding['message'])
     assert findings == linted
-    assert [f['count'] for f in findings if f['rule'] == 'KP-HDR-TRACE-BAD'] == [sum(r['headers'][0][1] != GOOD for r in written)]
+    assert [f['count'] for f in findings if f['rule'] == 'KP-HDR-TRACE-BAD'] == [sum(r['headers'][0][1] != GOOD for r in intact)]

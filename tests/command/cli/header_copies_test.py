@@ -155,7 +155,7 @@ class HeaderCopies(KparseCase):
 
     def test_lint_counts_the_same_records(self):
         capture = self.capture(read(records(HEADERS)), write(records()))
-        self.assertIn("writes 5 records to out without the trace", " ".join(self.run_kparse("lint", capture).split()))
+        self.assertIn("writes 5 records to out without trace", " ".join(self.run_kparse("lint", capture).split()))
 
     def test_filler_and_shards_are_not_compared(self):
         capture = self.capture(read(records(HEADERS)), write(records()))
