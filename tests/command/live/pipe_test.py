@@ -58,14 +58,14 @@ class Pipe(RunningCase):
     def test_text_findings(self):
         process = self.stream({"steps": [DENIED] * 3}, "lint", "--select", "KP-ERR-REFUSED", "--fail-on", "error")
         read_until(process.stdout, "TOPIC_AUTHORIZATION_FAILED")
-        self.assertIn("in total: KP-ERR-REFUSED ×3.", self.end(process, status=1))
+        self.assertRegex(self.end(process, status=1), r"in total:\sKP-ERR-REFUSED ×3\.")
 
     def test_a_growing_number_does_not_repeat_a_finding(self):
         join = {"request": "JoinGroup", "version": 5, "answer": {"errorCode": 79, "memberId": "m"}}
         process = self.stream({"steps": [join] * 12}, "lint", "--select", "KP-JOIN-LOOP")
         read_until(process.stdout, "(KIP-394).")
         rest = self.end(process)
-        self.assertIn("in total: KP-JOIN-LOOP ×11.", rest)
+        self.assertRegex(rest, r"in total:\sKP-JOIN-LOOP ×11\.")
         self.assertNotIn("member id", rest)
 
     def test_a_baseline_hides_early_findings_too(self):
