@@ -294,7 +294,7 @@ TEST(CodecDiagnosis, DoesNotStopAtWhatDecoded) {
       {Codec::lz4, "\x04\x22\x4d\x18\x60\x70\x73\5\0\0\x80hello"s, "\3\0\0\0\0\xff\xff"s},
       {Codec::zstd, "\x28\xb5\x2f\xfd\0\0\x28\0\0hello"s, "\x0f\0\0"s}};
   for (const auto& [codec, valid, invalid] : cases) {
-    const Mistake mistake = mistake_of(codec, last_fields(1) + valid + invalid + noise(random, 40));
+    const Mistake mistake = mistake_of(codec, last_fields(1).append(valid).append(invalid).append(noise(random, 40)));
     EXPECT_EQ(mistake.kind, "unexplained");
     EXPECT_GE(mistake.offset, payload_at + valid.size()) << name_of(codec);
     EXPECT_LE(mistake.offset, payload_at + valid.size() + invalid.size() + 8) << name_of(codec);

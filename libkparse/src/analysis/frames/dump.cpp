@@ -277,7 +277,7 @@ class Dump final : public Observer {
                Context& context) {
     if (diagnosis.is_explained() && diagnosis.mistakes[0].field == "size") context.lossy = true;
     if (!diagnosis.mistakes.empty()) return add_diagnoses({std::move(diagnosis)});
-    if (frame.whole())
+    if (frame.whole() && diagnoser_)
       add_diagnoses(diagnoser_->batches_in(message, version, frame.data, body, json_.options().record_limits));
   }
 
@@ -345,7 +345,7 @@ class Dump final : public Observer {
     message.cut = !frame.whole();
     message.why_cut = why_cut;
     message.request_secrets = json_.impl().request_secrets;
-    view_->message(message);
+    if (view_) view_->message(message);
   }
 
   void finish(const Frame& frame, ViewedMessage message) {

@@ -237,7 +237,7 @@ class Diagnoser::Inquiry {
 
   /// Call it before any search, with the size of the subject in bytes.
   void begin_search(Subject& subject, std::size_t size) {
-    if (learns()) {
+    if (key_ && of_.learns_) {
       // This keeps the cost of damage in proportion to that of decoding it.
       const std::uint64_t earned = 32 + size / 128;
       of_.run_steps_ = std::min(steps_of_run, of_.run_steps_ + earned);
@@ -252,7 +252,7 @@ class Diagnoser::Inquiry {
     std::optional<ContainerMistake> found = find_container_mistake(batch, bytes, of_.scratch_, left_);
     if (!found) return found;
     // This search is a few decompressions, so repeating it must not use up the run's steps.
-    if (learns()) of_.memory_->add_container(*key_);
+    if (key_ && of_.learns_) of_.memory_->add_container(*key_);
     end_search(!key_);
     return found;
   }
@@ -260,7 +260,7 @@ class Diagnoser::Inquiry {
   /// `subject` is null if there is nothing to search but the container. It ends the search.
   [[nodiscard]] std::vector<Candidate> search(Subject* subject) {
     Found found = subject != nullptr && left_ > 0 ? diagnose::search(*subject, left_) : Found();
-    if (learns() && lent_ > 0) {
+    if (key_ && of_.learns_ && lent_ > 0) {
       if (found.candidates.empty()) {
         of_.memory_->add_failure(*key_, lent_ - left_);
       } else {
@@ -275,7 +275,6 @@ class Diagnoser::Inquiry {
 
  private:
   [[nodiscard]] bool is_scarce() const noexcept { return of_.run_steps_ < steps_of_run / 2; }
-  [[nodiscard]] bool learns() const noexcept { return key_ && of_.learns_; }
 
   /// Earlier damage with the same symptom must not hide an encoder's mistake.
   [[nodiscard]] bool is_promising(Subject& subject) {
