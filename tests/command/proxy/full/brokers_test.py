@@ -106,7 +106,7 @@ class EveryClient:
         self.assertEqual(CLUSTER.failed_handshakes(), failed_handshakes)
 
         self.assertEqual({frame["server"] for frame in proxy.read("frames")}, brokers)
-        recorded = output_of(KPARSE, "records", "--api", "Produce", "-f", "%s\\n", proxy.recording)
+        recorded = output_of(KPARSE, "records", "--api", "Produce", "--fate", "all", "-f", "%s\\n", proxy.recording)
         self.assertEqual(set(recorded.split()), set(written))
 
     def test_plaintext(self):
