@@ -102,7 +102,7 @@ func endpoints() {
 	// Broker 1 is no longer the leader, so it names the leader (KIP-951) before it looks into the batch.
 	batch := kmsg.RecordBatch{Length: 49, Magic: 2, ProducerID: -1}
 	produce := kmsg.NewPtrProduceRequest()
-	produce.Topics = []kmsg.ProduceRequestTopic{{Topic: topic,
+	produce.Topics = []kmsg.ProduceRequestTopic{{Topic: topic, TopicID: metadata.Topics[0].TopicID,
 		Partitions: []kmsg.ProduceRequestTopicPartition{{Records: batch.AppendTo(nil)}}}}
 	for _, broker := range must(produce.RequestWith(ctx, client.Broker(1))).Brokers {
 		show("Produce", broker.NodeID, broker.Host, broker.Port)
