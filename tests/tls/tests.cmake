@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 kparse_test(tls_test
-  SOURCES conversation_test.cpp fuzz.cpp gap_test.cpp hostile_test.cpp key_log_test.cpp late_secrets_test.cpp record_test.cpp
+  SOURCES certificate_test.cpp conversation_test.cpp fuzz.cpp gap_test.cpp hostile_test.cpp key_log_test.cpp late_secrets_test.cpp record_test.cpp
           fuzz_boundaries.cpp mid_stream_test.cpp record_pattern_test.cpp sealed_test.cpp support.cpp vectors_test.cpp
   USES kparse_tls kparse_private OpenSSL::Crypto)
 kparse_test(tls_captures_test SOURCES captures_test.cpp loss_test.cpp streams.cpp USES kparse_tls kparse_private kparse_capture)

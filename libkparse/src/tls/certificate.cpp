@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Names in X.509 certificates, which OpenSSL reads.
+#include <openssl/asn1t.h>
 #include <openssl/x509v3.h>
 
 #include <algorithm>
@@ -15,8 +16,43 @@ namespace {
 
 constexpr std::size_t max_names = 8, max_name_text = 255;
 
+// RFC 5280, 4.1. Only the members with names are decoded: d2i_X509() would also load the public key, which takes OpenSSL
+// 3.0 longer than all other work on a short connection.
+struct SignedPart {
+  ASN1_INTEGER *version, *serial_number;
+  ASN1_STRING *algorithm, *issuer, *validity;
+  X509_NAME* subject;
+  ASN1_STRING *public_key, *issuer_id, *subject_id;
+  STACK_OF(X509_EXTENSION) * extensions;
+};
+struct Certificate {
+  SignedPart* signed_part;
+  ASN1_STRING *algorithm, *signature;
+};
+
+// clang-format off
+ASN1_SEQUENCE(SignedPart) = {
+    ASN1_EXP_OPT(SignedPart, version, ASN1_INTEGER, 0),
+    ASN1_SIMPLE(SignedPart, serial_number, ASN1_INTEGER),
+    ASN1_SIMPLE(SignedPart, algorithm, ASN1_SEQUENCE),
+    ASN1_SIMPLE(SignedPart, issuer, ASN1_SEQUENCE),
+    ASN1_SIMPLE(SignedPart, validity, ASN1_SEQUENCE),
+    ASN1_SIMPLE(SignedPart, subject, X509_NAME),
+    ASN1_SIMPLE(SignedPart, public_key, ASN1_SEQUENCE),
+    ASN1_IMP_OPT(SignedPart, issuer_id, ASN1_BIT_STRING, 1),
+    ASN1_IMP_OPT(SignedPart, subject_id, ASN1_BIT_STRING, 2),
+    ASN1_EXP_SEQUENCE_OF_OPT(SignedPart, extensions, X509_EXTENSION, 3),
+} ASN1_SEQUENCE_END(SignedPart)
+
+ASN1_SEQUENCE(Certificate) = {
+    ASN1_SIMPLE(Certificate, signed_part, SignedPart),
+    ASN1_SIMPLE(Certificate, algorithm, ASN1_SEQUENCE),
+    ASN1_SIMPLE(Certificate, signature, ASN1_BIT_STRING),
+} ASN1_SEQUENCE_END(Certificate)
+
 struct CertificateFreed {
-  void operator()(X509* p) const noexcept { X509_free(p); }
+  // clang-format on
+  void operator()(ASN1_VALUE* p) const noexcept { ASN1_item_free(p, ASN1_ITEM_rptr(Certificate)); }
   void operator()(GENERAL_NAMES* p) const noexcept { GENERAL_NAMES_free(p); }
 };
 
@@ -42,10 +78,12 @@ std::vector<std::string> read_certificate(Bytes body, bool with_context) {
   std::vector<std::string> names;
   if (first.empty() || first.size() > LONG_MAX) return names;
   const unsigned char* at = first.data();
-  const std::unique_ptr<X509, CertificateFreed> cert(d2i_X509(nullptr, &at, static_cast<long>(first.size())));
-  if (!cert) return names;
+  const std::unique_ptr<ASN1_VALUE, CertificateFreed> decoded(
+      ASN1_item_d2i(nullptr, &at, static_cast<long>(first.size()), ASN1_ITEM_rptr(Certificate)));
+  if (!decoded) return names;
+  const SignedPart& cert = *reinterpret_cast<const Certificate*>(decoded.get())->signed_part;
 
-  const X509_NAME* subject = X509_get_subject_name(cert.get());
+  const X509_NAME* subject = cert.subject;
   if (const int i = subject != nullptr ? X509_NAME_get_index_by_NID(subject, NID_commonName, -1) : -1; i >= 0) {
     unsigned char* utf8 = nullptr;
     const int n = ASN1_STRING_to_UTF8(&utf8, X509_NAME_ENTRY_get_data(X509_NAME_get_entry(subject, i)));
@@ -53,7 +91,7 @@ std::vector<std::string> read_certificate(Bytes body, bool with_context) {
     OPENSSL_free(utf8);
   }
   const std::unique_ptr<GENERAL_NAMES, CertificateFreed> others(
-      static_cast<GENERAL_NAMES*>(X509_get_ext_d2i(cert.get(), NID_subject_alt_name, nullptr, nullptr)));
+      static_cast<GENERAL_NAMES*>(X509V3_get_d2i(cert.extensions, NID_subject_alt_name, nullptr, nullptr)));
   for (int i = 0; others && i < sk_GENERAL_NAME_num(others.get()) && names.size() < max_names; ++i) {
     const GENERAL_NAME* g = sk_GENERAL_NAME_value(others.get(), i);
     if (g->type == GEN_DNS) {
