@@ -227,6 +227,21 @@ TEST(Pairing, the_table_is_bounded) {
       "request 3 v1 #5 @116\nunanswered 1\nresponse 3 v1 #4 @0\nunanswered 2\nunanswered 4\n");
 }
 
+TEST(Pairing, more_requests_than_the_table_keeps_with_ids_in_any_order) {
+  constexpr int sent = 3000, kept = 2000;
+  for (const int step : {1, 7}) {
+    const auto id_of = [step](int n) { return 1 + n * step % sent; };
+    Talk t(true, {.max_pending = kept});
+    for (int n = 0; n < sent; ++n) t.c(metadata(id_of(n)));
+    for (int n = 0; n < sent; ++n) t.s(metadata_answer(id_of(n)));
+    const std::string heard = t.finish();
+    for (int n = 0; n < sent; ++n) {
+      const bool matched = heard.find("response 3 v1 #" + std::to_string(id_of(n)) + " @") != std::string::npos;
+      ASSERT_EQ(matched, n >= sent - kept) << step << ' ' << n;
+    }
+  }
+}
+
 TEST(Pairing, api_versions_fallback) {
   const std::string software = Out().compact("lib").compact("1.0").i8(0);
   Talk t;

@@ -132,6 +132,7 @@ void PendingTable::make_room(bool silent) {
 }
 
 void PendingTable::Index::add(std::int32_t id) {
+  sorted = sorted && (ids.empty() || ids.back() <= id);
   ids.push_back(id);
   ++open[bucket(id)];
 }
@@ -143,6 +144,7 @@ void PendingTable::make_index() {
     index_->ids[i] = entries_[i].id;
     if (entries_[i].state != State::done) ++index_->open[bucket(entries_[i].id)];
   }
+  index_->sorted = std::is_sorted(index_->ids.begin() + static_cast<std::ptrdiff_t>(head_), index_->ids.end());
 }
 
 std::size_t PendingTable::search(std::int32_t id, std::size_t from) {
@@ -150,6 +152,10 @@ std::size_t PendingTable::search(std::int32_t id, std::size_t from) {
   if (index_ && index_->open[bucket(id)] == (from > 0 && due(id) ? 1 : 0)) return none;
   const auto next = [&](std::size_t i) -> std::size_t {
     const auto at = static_cast<std::ptrdiff_t>(std::min(i, entries_.size()));
+    if (index_ && index_->sorted) {
+      const auto found = std::lower_bound(index_->ids.begin() + at, index_->ids.end(), id);
+      return found != index_->ids.end() && *found == id ? found - index_->ids.begin() : entries_.size();
+    }
     if (index_) return std::find(index_->ids.begin() + at, index_->ids.end(), id) - index_->ids.begin();
     return std::ranges::find(entries_.begin() + at, entries_.end(), id, &Entry::id) - entries_.begin();
   };

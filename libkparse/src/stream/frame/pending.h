@@ -21,8 +21,8 @@ struct Pending {
   [[nodiscard]] const Api* api() const noexcept { return find_api(key); }
 };
 
-/// Places are valid until the next push or answer. A search is linear; where many wait, four bytes an entry, after a
-/// small filter.
+/// Places are valid until the next push or answer. Where many wait, a search passes a small filter, and is then binary
+/// if the ids ascend, and otherwise linear.
 class PendingTable {
  public:
   static constexpr std::size_t none = static_cast<std::size_t>(-1);
@@ -101,6 +101,7 @@ class PendingTable {
   struct Index {
     std::array<std::uint16_t, 1024> open{};  ///< how many entries that aren't done have an id of each bucket
     std::vector<std::int32_t> ids;           ///< beside entries_
+    bool sorted = true;                      ///< ids from head_ on, as nearly always
     [[gnu::noinline]] void add(std::int32_t id);
   };
   static constexpr std::size_t index_from = 64;  ///< entries
