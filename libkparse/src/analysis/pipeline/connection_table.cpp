@@ -117,8 +117,8 @@ void ConnectionTable::on_close(capture::Conn& tcp, capture::CloseReason reason, 
   const Closed closed{at, reason == capture::CloseReason::capture_end};
   // Requests without a response have waited until now, whichever shard has the newest packet.
   // Queued events stay with their connection's last packet, as in a single run.
-  if (other_shard_at_ && closed.capture_end && !holds_events() && !tcp.selected)
-    connection->emit(SegmentSeen{.at = *other_shard_at_, .duplicate = true});
+  if (other_shard_ && closed.capture_end && !holds_events() && !tcp.selected)
+    connection->emit(SegmentSeen{.at = other_shard_->first, .duplicate = true, .filtered = other_shard_->second});
   const std::uint32_t slot = connection->info().slot;
   slots_[slot].open = nullptr;
   if (connection->close(closed, tcp)) dispose(slot);
@@ -138,9 +138,9 @@ void ConnectionTable::on_segment(capture::Conn& tcp, const SegmentSeen& segment)
   if (!follows_other_shards_) [[likely]]
     return;
   if (connection != nullptr)
-    other_shard_at_.reset();
+    other_shard_.reset();
   else if (ports_.empty() || ports_.has(tcp.sender(0).port) || ports_.has(tcp.sender(1).port))
-    other_shard_at_ = segment.at;
+    other_shard_.emplace(segment.at, segment.filtered);
 }
 
 void ConnectionTable::on_comment(capture::Conn& tcp, const CommentSeen& comment) {

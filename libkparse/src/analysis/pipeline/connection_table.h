@@ -60,7 +60,7 @@ class ConnectionTable final : public capture::StreamHandler, capture::Waits::Own
 
   const ConnectionSplit* const split_;
   const bool follows_other_shards_;
-  std::optional<Stamp> other_shard_at_;  ///< Of the newest segment, if that is in another shard.
+  std::optional<std::pair<Stamp, FilteredPackets>> other_shard_;  ///< Of the newest segment, if another shard has it.
   const PortSet& ports_;
   StreamFacts& facts_;
   std::vector<LaneEnd> lanes_;

@@ -155,7 +155,9 @@ void Connections::on_segment(const ConversationInfo& c, const SegmentSeen& segme
   if (now.time_ns - segment.at.time_ns > 1'000 * ns_per_ms) now = segment.at;
   advance(segment.at);
   defects.filtered = segment.filtered;
-  tcp_.add(enter(c), segment, now, brokers_.servers_);
+  Connection& on = enter(c);
+  // A shard learns of the capture's last packet through a duplicate without flags, which is not of this connection.
+  if (!segment.duplicate || segment.flags != 0) tcp_.add(on, segment, now, brokers_.servers_);
 }
 
 [[gnu::always_inline]] inline void Connections::release_exchange() noexcept {
