@@ -9,7 +9,7 @@ import sys
 import unittest
 from pathlib import Path
 
-from kit.parts_case import BROKERS, CLUSTER, PLACES, SAMPLES, PartsCase, causes, split_by_host
+from kit.parts_case import BROKERS, CLUSTER, PLACES, SAMPLES, SHARED, PartsCase, causes, split_by_host
 
 JAVA = SAMPLES / "java-4.3-headers-lz4.pcap"
 HERE = Path(__file__).parent
@@ -102,6 +102,14 @@ class Merging(PartsCase):
         self.assertTrue(single["waiting"])
         self.assertEqual(self.merged(*self.shards(16, cut))["brokerLatency"], single["brokerLatency"])
 
+    def test_no_waiting_if_the_capture_lacks_fins(self):
+        # The connections of the earlier copies fall silent, which looks like a filter that drops FINs.
+        capture, minute = self.folder / "tiled.pcap", SHARED / "incidents/healthy-a.pcap.zst"
+        subprocess.run([sys.executable, HERE.parents[1] / "bench/tile.py", minute, capture, "3"], check=True)
+        single = self.report("--no-lint", capture)
+        self.assertIn("FIN packets", str(single["seen"]["notSeen"]))
+        self.assertEqual(self.merged(*self.shards(2, "--no-lint", capture))["brokerLatency"], single["brokerLatency"])
+
     def test_nat_on_the_clients_host(self):
         client, service, broker = "10.20.1.11", "10.96.0.1", BROKERS[0]
         (own,) = split_by_host(split_by_host(CLUSTER, self.folder, [client])[0], self.folder, [broker])
@@ -176,7 +184,7 @@ class Files(PartsCase):
     def test_damage_is_named(self):
         good = (self.folder / self.save("a.kps", JAVA)).read_bytes()
         self.assertIn(
-            "format version 7, and this kparse reads up to 6", self.refusal(good.replace(b" 6\n", b" 7\n", 1))
+            "format version 8, and this kparse reads up to 7", self.refusal(good.replace(b" 7\n", b" 8\n", 1))
         )
         self.assertIn("line ends", self.refusal(good.replace(b"\n", b"\r\n")))
         self.assertIn("followed by another", self.refusal(good + good))

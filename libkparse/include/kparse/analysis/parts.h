@@ -24,7 +24,7 @@ namespace kparse::analysis {
 
 struct Part {
   /// The version that save_part() writes. load_part() reads this version and every earlier one.
-  static constexpr int format_version = 6;
+  static constexpr int format_version = 7;
   static constexpr std::uint64_t default_max_event_bytes = std::uint64_t{64} << 20;
 
   std::string name;  ///< For error messages. It is not saved.

@@ -5,6 +5,7 @@
 // empty, 1 with its size and bytes the first time, and afterwards 2 plus its number. A list is its size and its items.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <deque>
 #include <span>
@@ -21,13 +22,13 @@ namespace kparse::analysis::parts {
 
 class BlockWriter {
  public:
-  [[nodiscard]] std::size_t size() const noexcept { return bytes_.size(); }
+  [[nodiscard]] std::size_t size() const noexcept { return size_; }
   /// Returns the block and begins a new one, which does not refer to it.
   [[nodiscard]] std::string take() {
     numbers_.clear();
     texts_.clear();
     stamp_ = {};
-    return std::exchange(bytes_, {});
+    return bytes_.substr(0, std::exchange(size_, 0));
   }
 
   template <class T>
@@ -42,7 +43,8 @@ class BlockWriter {
     numbers_.insert({texts_.emplace_back(value), numbers_.size() + 2});
     varint(1);
     varint(value.size());
-    bytes_ += value;
+    std::ranges::copy(value, room_for(value.size()));
+    size_ += value.size();
   }
   void put(Bytes value) {
     put(value.data() != nullptr);
@@ -99,11 +101,21 @@ class BlockWriter {
     return index;
   }
   void varint(std::uint64_t value) {
-    for (; value >= 0x80; value >>= 7) bytes_ += static_cast<char>(value | 0x80);
-    bytes_ += static_cast<char>(value);
+    constexpr std::size_t longest = 10;
+    char* const begin = room_for(longest);
+    char* end = begin;
+    for (; value >= 0x80; value >>= 7) *end++ = static_cast<char>(value | 0x80);
+    *end++ = static_cast<char>(value);
+    size_ += static_cast<std::size_t>(end - begin);
+  }
+  char* room_for(std::size_t size) {
+    if (bytes_.size() - size_ < size) [[unlikely]]
+      bytes_.resize(2 * size_ + size);
+    return bytes_.data() + size_;
   }
 
-  std::string bytes_;
+  std::string bytes_;  ///< Longer than the block, because appending single bytes to a string is slow.
+  std::size_t size_ = 0;
   std::deque<std::string> texts_;
   capture::HashMap<std::string_view, std::size_t> numbers_;
   Stamp stamp_;

@@ -170,18 +170,26 @@ struct Described {
 /// Comes before the FetchRequest of a consumer with that isolation level. It is there since version 4.
 struct ReadCommitted {};
 
+// Since version 7.
+/// Short for a SegmentSeen: see SegmentPattern. It may be followed by the rest of a step, which then has the same time.
+struct NextSegment {
+  bool is_second = false;  ///< See SegmentSeen::direction.
+  std::uint32_t length = 0;
+};
+
 /// The blocks of the log of series begin with this, and those of the other log do not.
 inline constexpr char series_mark = 's';
 
 /// An event is saved as its index here, followed by its members. NameClue is there since version 3.
 /// FilteredPackets is there since version 6, and comes before the first segment for which it has changed.
-using Event = std::variant<Step, Ends, SpeaksKafka, SpeaksTls, SegmentSeen, RequestBegan, ResponseBegan, NoResponse,
-                           BytesMissing, BytesSkipped, Closed, TopicNamed, TransactionalId, Acks, LongPoll, Throttle,
-                           ErrorCode, ClientSoftwareSeen, LimitReached, ProduceAnswered, GroupCall, GroupExchange,
-                           OffsetCommit, OffsetFetched, OffsetListed, FetchRequest, FetchResponse, PartitionFetched,
-                           ShareAcquired, ShareAcknowledged, TxnCall, TxnExchange, BatchHeader, LeaderTold,
-                           trace::OffsetsSeen, ClusterId, ServerName, Rack, BrokerSeen, CoordinatorTold, TlsRecordSeen,
-                           Peer, Point, Sampled, model::NameClue, Described, ReadCommitted, FilteredPackets>;
+using Event =
+    std::variant<Step, Ends, SpeaksKafka, SpeaksTls, SegmentSeen, RequestBegan, ResponseBegan, NoResponse, BytesMissing,
+                 BytesSkipped, Closed, TopicNamed, TransactionalId, Acks, LongPoll, Throttle, ErrorCode,
+                 ClientSoftwareSeen, LimitReached, ProduceAnswered, GroupCall, GroupExchange, OffsetCommit,
+                 OffsetFetched, OffsetListed, FetchRequest, FetchResponse, PartitionFetched, ShareAcquired,
+                 ShareAcknowledged, TxnCall, TxnExchange, BatchHeader, LeaderTold, trace::OffsetsSeen, ClusterId,
+                 ServerName, Rack, BrokerSeen, CoordinatorTold, TlsRecordSeen, Peer, Point, Sampled, model::NameClue,
+                 Described, ReadCommitted, FilteredPackets, NextSegment>;
 
 template <class T>
 struct Members;
@@ -204,6 +212,7 @@ struct Members<SegmentSeen> {
              e.offset, e.length, e.captured, e.missing, e.stored, e.acknowledged, e.window, e.mss, e.reset_ignored);
   }
 };
+KPARSE_MEMBERS(NextSegment, is_second, length);
 KPARSE_MEMBERS(FilteredPackets, acks, syns, fins);
 KPARSE_MEMBERS(TlsRecordSeen, first, at, direction, size, type, after_gap);
 KPARSE_MEMBERS(Acks, acks);

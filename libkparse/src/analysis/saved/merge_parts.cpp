@@ -41,14 +41,15 @@ Status merge_shards(const parts::PartSet& set, Summary& to) {
 }
 
 /// A server that is silent in one shard may be responding in another.
-Status complete_servers(const parts::PartSet& set, const std::vector<parts::EventLog>& logs, Summary& summary,
-                        const std::atomic<bool>* stop) {
-  if (set.size() == 1 || !summary.observations || !std::ranges::all_of(set, &Part::events_complete)) return {};
-  Status status = parts::replay_servers(logs, summary, stop);
+bool needs_servers(const parts::PartSet& set, const Summary& summary) {
+  return set.size() > 1 && summary.observations && std::ranges::all_of(set, &Part::events_complete);
+}
+
+/// After the replay of servers, the shards are no longer a selection if none is missing.
+void mark_completed(const parts::PartSet& set, Summary& summary, const std::atomic<bool>* stop) {
   const auto given = [&](const char* option) { return set.front()->settings.contains(option); };
   if (set.size() == set.front()->split.shards && (stop == nullptr || !*stop))
-    summary.observations->filtered = given("--api") || given("--topic") || given("--group") || given("--client");
-  return status;
+    summary.observations.value().filtered = given("--api") || given("--topic") || given("--group") || given("--client");
 }
 
 /// `logs` has an entry for each shard.
@@ -87,7 +88,7 @@ struct Lacking {
 /// client hosts, an incident may be added or missed. A rule that compares hosts, such as KP-KEY-SPLIT, has seen only
 /// one run at a time.
 Status join_shards(Summary& summary, const std::vector<parts::EventLog>& logs, const TopicNames& given, Lacking lacking,
-                   const std::atomic<bool>* stop) {
+                   bool with_servers, const std::atomic<bool>* stop) {
   const Shard& first = summary.shards.front();
   const bool has_details = first.details.has_value(), has_findings = first.findings.has_value();
   std::vector<std::string>& caveats = summary.run.merged.caveats;
@@ -100,8 +101,8 @@ Status join_shards(Summary& summary, const std::vector<parts::EventLog>& logs, c
         renumber_stuck_fetches(summary.shards[i], factor * logs[i].first_file);
     };
     renumber(1);
-    if (Status status = parts::replay(logs, given, summary, with_details ? &whole : nullptr, stop); !status.ok())
-      return status;
+    Status status = parts::replay(logs, given, summary, with_details ? &whole : nullptr, with_servers, stop);
+    if (!status.ok()) return status;
     if (stop != nullptr && *stop && !whole.details) {
       lacking.changes = "The merge was stopped";
       renumber(UINT32_MAX);
@@ -174,7 +175,11 @@ Status merge_all(std::vector<Part> parts, const std::vector<NamedTopicId>& topic
     }
     Summary of_set;
     if (Status status = merge_shards(set, of_set); !status.ok()) return status;
-    if (Status status = complete_servers(set, own, of_set, stop); !status.ok()) return status;
+    // The servers of a single set are replayed together with its cluster.
+    if (sets.size() > 1 && needs_servers(set, of_set)) {
+      if (Status status = parts::replay_servers(own, of_set, stop); !status.ok()) return status;
+      mark_completed(set, of_set, stop);
+    }
     for (parts::EventLog& log : own) {
       log.first_file = static_cast<std::uint32_t>(all.run.inputs.size());
       log.first_connection = all.run.tcp.conversations;
@@ -188,8 +193,11 @@ Status merge_all(std::vector<Part> parts, const std::vector<NamedTopicId>& topic
   all.run.merged = std::move(facts);
   all.unselected = std::move(summary.unselected);
   const TopicNames given = add_topic_names(topic_ids, all);
+  const bool with_servers = sets.size() == 1 && needs_servers(sets.front(), all);
   if (parts.size() > 1 || !given.empty())
-    if (Status status = join_shards(all, logs, given, std::move(lacking), stop); !status.ok()) return status;
+    if (Status status = join_shards(all, logs, given, std::move(lacking), with_servers, stop); !status.ok())
+      return status;
+  if (with_servers) mark_completed(sets.front(), all, stop);
   explain(all.run);
   summary = std::move(all);
   return {};

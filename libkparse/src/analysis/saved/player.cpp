@@ -12,6 +12,7 @@
 #include "analysis/saved/descriptions.h"
 #include "analysis/saved/packing.h"
 #include "analysis/saved/point_player.h"
+#include "analysis/saved/segment_pattern.h"
 #include "base/support/hash_table.h"
 #include "model/consumers/offsets.h"
 #include "stream/session/producers.h"
@@ -59,6 +60,7 @@ class Player {
   void advance() {
     step_ = std::exchange(next_, std::nullopt);
     state_ = step_ ? State::beginning : State::other;
+    current_ = nullptr;
     while (ok() && !next_ && !reader_.at_end()) reader_.event(*this);
     if (state_ == State::request) to_.end_request(*info_, request_, {});
     if (state_ == State::response) to_.end_response(*info_, response_, {});
@@ -103,7 +105,15 @@ class Player {
   void operator()(const FilteredPackets& e) { filtered_ = e; }
   void operator()(SegmentSeen e) {
     e.filtered = filtered_;
-    if (expect(e.direction == 0 || e.direction == 1) && begin(State::other)) to_.on_segment(*info_, e);
+    if (!expect(e.direction == 0 || e.direction == 1) || !begin(State::other)) return;
+    current_->segments.add(e);
+    to_.on_segment(*info_, e);
+  }
+  void operator()(const NextSegment& e) {
+    if (!begin(State::beginning)) return;
+    SegmentSeen segment = current_->segments.add(e, step_->at);
+    segment.filtered = filtered_;
+    to_.on_segment(*info_, segment);
   }
   void operator()(const TlsRecordSeen& e) {
     if (expect(e.direction == 0 || e.direction == 1) && begin(State::other)) to_.on_tls_record(*info_, e);
@@ -176,15 +186,19 @@ class Player {
     std::string client, server, proxied;
     std::unique_ptr<TlsInfo> tls;
     bool follower = false;  ///< Of a Peer.
+    SegmentPattern segments;
   };
 
   bool expect(bool condition) noexcept { return valid_ = valid_ && condition; }
   [[nodiscard]] bool in_message() const noexcept { return state_ == State::request || state_ == State::response; }
   bool begin(State state) {
-    const auto found = state_ == State::beginning ? open_.find(step_->connection) : open_.end();
-    if (!expect(found != open_.end())) return false;
-    current_ = found->second.get();
-    info_ = &current_->info;
+    if (!expect(state_ == State::beginning)) return false;
+    if (current_ == nullptr) {
+      const auto found = open_.find(step_->connection);
+      if (!expect(found != open_.end())) return false;
+      current_ = found->second.get();
+      info_ = &current_->info;
+    }
     state_ = state;
     return true;
   }

@@ -33,7 +33,13 @@ Wants Recorder::wants() const noexcept {
 void Recorder::begin_step(const ConversationInfo& c) {
   in_step_ = log_.complete();
   if (!in_step_) return;
-  log_.begin_step(now_, c.number);
+  if (const auto last = std::exchange(omitted_, std::nullopt)) {
+    log_.begin_step(last->first.at, last->first.connection);
+    log_.add(last->second);
+    shared_.reset();
+  }
+  const std::optional<Step> open = std::exchange(shared_, std::nullopt);
+  if (!open || open->connection != c.number || open->at != now_) log_.begin_step(now_, c.number);
   current_ = &logged_[c];
   const Ends ends{c.client, c.server, c.proxied, c.client_direction == 1, c.proxy_leg};
   const auto identity = [](const Ends& e) {
@@ -51,10 +57,25 @@ void Recorder::on_segment(const ConversationInfo& c, const SegmentSeen& segment)
   if ((known == nullptr || !known->followed) && !opening && !segment.has(SegmentSeen::syn) &&
       !segment.has(SegmentSeen::rst))
     return;
+  omitted_.reset();
+  const bool is_ordinary =
+      known != nullptr && known->decoded && segment.filtered == filtered_ && known->segments.is_ordinary(segment);
+  const NextSegment next{segment.direction == 1, segment.length};
+  if (is_ordinary && segment.length == 0) {
+    omitted_.emplace(Step{now_, c.number}, next);
+    return;
+  }
+  begin_step(c);
+  if (!in_step_) return;
+  if (is_ordinary) {
+    current_->segments.add(next, now_);
+    shared_ = Step{now_, c.number};
+    return add(next);
+  }
+  current_->segments.add(segment);
   SegmentSeen kept = segment;
   kept.captured = kept.missing = kept.stored = 0;  // The replay does not need them.
-  begin_step(c);
-  if (in_step_ && std::exchange(filtered_, segment.filtered) != segment.filtered) add(filtered_);
+  if (std::exchange(filtered_, segment.filtered) != segment.filtered) add(filtered_);
   add(kept);
 }
 
@@ -67,7 +88,7 @@ void Recorder::on_tls_record(const ConversationInfo& c, const TlsRecordSeen& rec
 void Recorder::on_conversation(const ConversationInfo& c) {
   step(c, SpeaksKafka{});
   if (c.tls != nullptr && !c.tls->sni.empty()) add(ServerName{c.tls->sni});
-  if (in_step_) current_->followed = true;
+  if (in_step_) current_->followed = current_->decoded = true;
 }
 
 void Recorder::on_other(const ConversationInfo& c, Side /*from*/, std::string_view what, Stamp /*at*/) {

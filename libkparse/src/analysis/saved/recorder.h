@@ -5,12 +5,14 @@
 #include <array>
 #include <bitset>
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "analysis/saved/descriptions.h"
 #include "analysis/saved/log_writer.h"
+#include "analysis/saved/segment_pattern.h"
 #include "kparse/analysis/parts.h"
 #include "model/cluster/cluster_id.h"
 #include "model/consumers/acquired_records.h"
@@ -77,7 +79,9 @@ class Recorder final : public Observer {
   struct Logged {
     Ends ends;              ///< Its views are only compared by address.
     bool followed = false;  ///< It carries Kafka or TLS.
+    bool decoded = false;   ///< It carries Kafka, so nothing is estimated from its segments.
     bool replica = false;
+    SegmentPattern segments;
   };
 
   template <class T>
@@ -98,6 +102,9 @@ class Recorder final : public Observer {
   bool in_step_ = false;
   Stamp now_;
   FilteredPackets filtered_;
+  /// The newest segment, if it was omitted. An event without a packet of its own needs its time.
+  std::optional<std::pair<Step, NextSegment>> omitted_;
+  std::optional<Step> shared_;  ///< The current step, if it has only a NextSegment so far.
   ConnectionMap<Logged> logged_;
   Logged* current_ = nullptr;
   std::set<std::array<std::uint8_t, 16>> named_;

@@ -73,7 +73,7 @@ void replace_partitions(timeline::Timeline& timeline, timeline::Timeline replaye
 
 using incidents::Scope;
 
-/// What every replay needs, and the trackers of one scope.
+/// What every replay needs, and its trackers.
 struct Analysis {
   Analysis(const RunStats& run, const model::Placement& placement)
       : model(cluster, model::Budget::of_bytes(run.memory_budget)) {
@@ -81,19 +81,16 @@ struct Analysis {
     model.part<model::Brokers>().start_from(placement);
   }
 
-  void add_trackers(Scope wanted) {
-    scope = wanted;
-    for (const incidents::TrackerType* type : incidents::tracker_types) {
-      if (type->scope != scope) continue;
-      trackers.push_back(type->start(model, log));
-    }
+  void add_trackers(Scope scope, const incidents::Observations& observations) {
+    if (scope == Scope::server) model.part<model::Brokers>().set_given_ports(incidents::given_ports(observations));
+    for (const incidents::TrackerType* type : incidents::tracker_types)
+      if (type->scope == scope) trackers.emplace_back(type, type->start(model, log));
   }
   void replace_signals(incidents::Observations& observations) {
     traffic.advance(observations.last);
-    for (const auto& tracker : trackers) tracker->add_unfinished(log);
+    for (const auto& [type, tracker] : trackers) tracker->add_unfinished(log);
     log.name_clusters(traffic.brokers());
-    for (const incidents::TrackerType* type : incidents::tracker_types) {
-      if (type->scope != scope) continue;
+    for (const auto& [type, tracker] : trackers) {
       for (const std::string_view name : type->signals) {
         observations.signals.erase(std::string(name));
         // The signals of a kind begin with its id.
@@ -109,9 +106,8 @@ struct Analysis {
   Cluster cluster;
   Model model;
   model::Connections& traffic = model.part<model::Connections>();
-  Scope scope = Scope::connection;
   incidents::Log log{model.budget()};
-  std::vector<std::unique_ptr<incidents::Tracker>> trackers;
+  std::vector<std::pair<const incidents::TrackerType*, std::unique_ptr<incidents::Tracker>>> trackers;
 };
 
 /// With several clusters, a first replay finds the cluster of each server.
@@ -130,43 +126,42 @@ model::Placement find_placement(const std::vector<EventLog>& logs, const Summary
 Status replay_servers(const std::vector<EventLog>& logs, Summary& summary, const std::atomic<bool>* stop) {
   Analysis a(summary.run, find_placement(logs, summary, stop));
   incidents::Observations& observations = summary.observations.value();
-  a.model.part<model::Brokers>().set_given_ports(incidents::given_ports(observations));
-  a.add_trackers(Scope::server);
+  a.add_trackers(Scope::server, observations);
   return play(logs, a.cluster, a.model, nullptr, stop, [&] { a.replace_signals(observations); });
 }
 
 Status replay(const std::vector<EventLog>& logs, const TopicNames& given, Summary& summary, Shard* whole,
-              const std::atomic<bool>* stop) {
+              bool with_servers, const std::atomic<bool>* stop) {
   Analysis a(summary.run, find_placement(logs, summary, stop));
   const auto details = whole != nullptr ? std::make_unique<Details>(a.model) : nullptr;
   timeline::Timeline timeline;
   timeline::PartitionTracker partitions(a.model, timeline);
-  if (summary.observations) a.add_trackers(Scope::cluster);
+  if (with_servers) a.add_trackers(Scope::server, summary.observations.value());
+  if (summary.observations) a.add_trackers(Scope::cluster, *summary.observations);
 
   for (const auto& [id, name] : given) a.cluster.learn_topic(id.data(), name);
-  Status status = play(logs, a.cluster, a.model, details ? &details->delays : nullptr, stop);
-  if (!status.ok() || (stop != nullptr && *stop)) return status;
-
-  for (const auto& [id, name] : summary.topic_names) a.cluster.learn_topic(id.data(), name);
-  throw_if_no_memory(a.cluster.take_error());
-  a.model.part<model::Topics>().learn_names();
-  set_topic_names(a.cluster, &a.model.part<model::Topics>(), summary);
-  // "(cluster 2)" must mean the same for a topic as for a group.
-  if (summary.cluster_ids.size() > 1) renumber_clusters(summary, cluster_ids_of(a.traffic.brokers()));
-  if (details) finish_details(*details, summary, *whole);
-  if (summary.timeline) {
-    partitions.add_results(timeline, summary);
-    timeline.limits = limits_of(a.model);
-    replace_partitions(*summary.timeline, std::move(timeline), summary.run.memory_budget);
-  }
-  if (summary.observations) a.replace_signals(*summary.observations);
-  if (a.traffic.sample_ns > 0) {
-    summary.run.merged.caveats.push_back(fmt::format(
-        "Offsets were saved as samples, up to {} s apart. A peak of lag between two of them is missed, and so "
-        "may be a hot partition that lasted only a few of them. A --max-events above 64M keeps more.",
-        a.traffic.sample_ns / Sampled::least_ns));
-  }
-  return {};
+  return play(logs, a.cluster, a.model, details ? &details->delays : nullptr, stop, [&] {
+    if (stop != nullptr && *stop) return;
+    for (const auto& [id, name] : summary.topic_names) a.cluster.learn_topic(id.data(), name);
+    throw_if_no_memory(a.cluster.take_error());
+    a.model.part<model::Topics>().learn_names();
+    set_topic_names(a.cluster, &a.model.part<model::Topics>(), summary);
+    // "(cluster 2)" must mean the same for a topic as for a group.
+    if (summary.cluster_ids.size() > 1) renumber_clusters(summary, cluster_ids_of(a.traffic.brokers()));
+    if (details) finish_details(*details, summary, *whole);
+    if (summary.timeline) {
+      partitions.add_results(timeline, summary);
+      timeline.limits = limits_of(a.model);
+      replace_partitions(*summary.timeline, std::move(timeline), summary.run.memory_budget);
+    }
+    if (summary.observations) a.replace_signals(*summary.observations);
+    if (a.traffic.sample_ns > 0) {
+      summary.run.merged.caveats.push_back(fmt::format(
+          "Offsets were saved as samples, up to {} s apart. A peak of lag between two of them is missed, and so "
+          "may be a hot partition that lasted only a few of them. A --max-events above 64M keeps more.",
+          a.traffic.sample_ns / Sampled::least_ns));
+    }
+  });
 }
 
 }  // namespace kparse::analysis::parts

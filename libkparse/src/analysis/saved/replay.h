@@ -12,9 +12,10 @@ Status replay_servers(const std::vector<EventLog>& logs, Summary& summary, const
 
 /// `summary` has the added results and the shards of all parts. Replaces its lag, rebalances, leader changes and the
 /// signals of incidents::Scope::cluster. `whole`, which needs logs with every event, gets the details unless it is
-/// null. After an error, or if `stop` became true, neither has changed. The `given` names hold from the first event.
+/// null. `with_servers` does the work of replay_servers() in the same pass.
+/// After an error, or if `stop` became true, neither has changed. The `given` names hold from the first event.
 /// Throws std::bad_alloc.
 Status replay(const std::vector<EventLog>& logs, const TopicNames& given, Summary& summary, Shard* whole,
-              const std::atomic<bool>* stop);
+              bool with_servers, const std::atomic<bool>* stop);
 
 }  // namespace kparse::analysis::parts

@@ -77,7 +77,7 @@ Definition define() {
 
 }  // namespace
 
-const TrackerType tracker{start<Watcher>, Scope::server, {losses.name}};
+const TrackerType tracker{start<Watcher>};
 const Kind kind{
     "retransmissions",
     Basis::timing,

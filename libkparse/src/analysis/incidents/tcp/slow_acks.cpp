@@ -84,7 +84,7 @@ Definition define() {
 
 }  // namespace
 
-const TrackerType tracker{start<Watcher>, Scope::server, {levels.line.name, levels.failure.name}};
+const TrackerType tracker{start<Watcher>};
 const Kind kind{"slow-acks",
                 Basis::timing,
                 list,
