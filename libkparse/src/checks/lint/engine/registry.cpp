@@ -5,6 +5,7 @@
 #include <array>
 
 #include "base/support/ascii.h"
+#include "base/support/computed_once.h"
 
 namespace kparse::lint {
 
@@ -65,6 +66,13 @@ void visit(int n, std::vector<char>& seen, std::vector<int>& order) {
   order.push_back(n);
 }
 
+std::vector<int> find_calling_order() {
+  std::vector<char> seen(all().size());
+  std::vector<int> order;
+  for (int n = 0; n < static_cast<int>(seen.size()); ++n) visit(n, seen, order);
+  return order;
+}
+
 }  // namespace
 
 std::span<const RuleEntry* const> entries() noexcept { return all(); }
@@ -75,13 +83,7 @@ int rule_number(std::string_view id) noexcept {
   return at != rules.end() && (*at)->info.id == id ? static_cast<int>(at - rules.begin()) : -1;
 }
 
-std::vector<int> calling_order() {
-  std::vector<char> seen(all().size());
-  std::vector<int> order;
-  order.reserve(seen.size());
-  for (int n = 0; n < static_cast<int>(seen.size()); ++n) visit(n, seen, order);
-  return order;
-}
+std::vector<int> calling_order() { return computed_once<find_calling_order>(); }
 
 bool chosen(const LintOptions& options, std::string_view id) noexcept {
   const auto fits = [&](const std::string& pattern) { return matches(pattern, id); };

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "checks/lint/engine/roster.h"
 
+#include <bit>
+
 namespace kparse::lint {
 
 void Roster::add(Rule& rule, Hooks hooks, bool short_cuts) {
@@ -9,8 +11,8 @@ void Roster::add(Rule& rule, Hooks hooks, bool short_cuts) {
   for (std::size_t r = 0; r < lists_[0].size(); ++r) {
     const auto routine = static_cast<Routine>(r);
     const Hooks skipped = short_cuts && routine != Routine::no ? rule.skips(routine) : no_hooks;
-    for (std::size_t h = 0; h < lists_.size(); ++h) {
-      if (!(hooks & these(h))) continue;
+    for (Hooks left = hooks & (all_hooks >> (64 - lists_.size())); left != no_hooks; left &= left - 1) {
+      const auto h = static_cast<std::size_t>(std::countr_zero(left));
       if (skipped & these(h)) {
         lists_[h][r].skipping |= rule.bit();
       } else {

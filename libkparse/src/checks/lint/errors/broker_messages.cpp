@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "base/support/ascii.h"
+#include "base/support/computed_once.h"
 #include "checks/lint/engine/keys.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
@@ -27,8 +28,8 @@ bool is_message_of(NodeId message, NodeId code) noexcept {
   return field(code).name.starts_with(name.substr(0, name.rfind("Message")));
 }
 
-template <class F>
-Interest interest_where(const F& is_wanted) {
+template <bool (*is_wanted)(const Field&)>
+Interest interest_where() {
   Interest interest = Interest::nothing();
   for (std::size_t n = 0; n < fields().size(); ++n)
     if (is_wanted(fields()[n])) interest.add(static_cast<NodeId>(n));
@@ -229,8 +230,8 @@ class BrokerMessages::Reader {
   }
 
   Desk& desk_;
-  ProgramSet request_programs_{interest_where(may_show_secret)};
-  ProgramSet response_programs_{interest_where(belongs_to_error)};
+  ProgramSet request_programs_{computed_once<interest_where<may_show_secret>>()};
+  ProgramSet response_programs_{computed_once<interest_where<belongs_to_error>>()};
   std::unordered_map<std::int16_t, bool> carries_secrets_;
   PerRequest<std::vector<std::string>> secrets_;
   std::uint64_t read_ = 0;  ///< The number of the response that the next two describe. `errors_` points into its body.

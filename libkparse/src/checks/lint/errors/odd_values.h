@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/support/computed_once.h"
 #include "checks/lint/engine/rule.h"
 #include "checks/lint/text/settings.h"
 #include "kparse/api_key.h"
@@ -87,7 +88,7 @@ class OddValues {
   }
 
   Desk& desk_;
-  ProgramSet programs_{special_fields()};
+  ProgramSet programs_{computed_once<special_fields>()};
   PerRequest<Value> odd_{desk_.model()};
 };
 

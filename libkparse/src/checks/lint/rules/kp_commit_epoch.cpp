@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
+#include "base/support/computed_once.h"
 #include "checks/lint/engine/rule.h"
 #include "checks/lint/text/subject.h"
 #include "checks/lint/text/telling.h"
@@ -86,7 +87,7 @@ class CommitEpoch final : public Rule {
   model::Readers& readers_ = model().part<model::Readers>();
   model::Slot<model::Client, Client> clients_{model()};
   model::Slot<model::Partition, std::int32_t> in_metadata_{model()};
-  ProgramSet epochs_{epoch_fields()};
+  ProgramSet epochs_{computed_once<epoch_fields>()};
   bool any_gap_ = false;
 };
 

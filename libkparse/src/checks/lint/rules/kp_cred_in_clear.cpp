@@ -2,6 +2,7 @@
 #include <string>
 #include <vector>
 
+#include "base/support/computed_once.h"
 #include "protocol/decode/misread.h"
 #include "protocol/decode/read_fields.h"
 #include "kparse/api_key.h"
@@ -38,7 +39,8 @@ Interest interest() {
 }
 
 /// By root row: messages with such a field.
-std::vector<bool> carriers(const Interest& wanted) {
+std::vector<bool> carriers() {
+  const Interest& wanted = computed_once<interest>();
   std::vector<bool> out(fields().size());
   for (const Message& m : messages())
     for (int n = m.root + 1; n <= m.root + field(m.root).below; ++n)
@@ -87,7 +89,7 @@ struct SecretSink : Sink {
 class CredInClear final : public Rule {
  public:
   CredInClear(Desk& d, const RuleInfo& i, const double* o)
-      : Rule(d, i, o), carriers_(carriers(interest())), programs_(interest()),
+      : Rule(d, i, o), carriers_(computed_once<carriers>()), programs_(computed_once<interest>()),
         envelopes_(interest_in({node::envelope_request::request_data, node::envelope_response::response_data})) {}
 
   Hooks skips(Routine) const noexcept override { return all_hooks; }
@@ -136,7 +138,7 @@ class CredInClear final : public Rule {
         [&](Text& t) { t << api.name << where << " carries a secret in cleartext (" << Quoted{what} << ")."; });
   }
 
-  std::vector<bool> carriers_;
+  const std::vector<bool>& carriers_;
   ProgramSet programs_, envelopes_;
   PerRequest<Inner> pending_{model()};  ///< Forwarded requests whose response may hold a secret.
 };

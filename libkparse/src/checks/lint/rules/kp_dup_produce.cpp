@@ -50,6 +50,28 @@ std::uint64_t exact_hash(const Batch& b, std::int32_t partition) noexcept {
   return hash;
 }
 
+/// Has one place for each key, which other keys share. Its pages are allocated on use, so a small capture needs few.
+template <class T, std::size_t size>
+class Places {
+ public:
+  T& operator[](std::uint64_t key) {
+    std::unique_ptr<Page>& page = pages_[index_of(key) / per_page];
+    if (!page) page = std::make_unique<Page>();
+    return (*page)[index_of(key) % per_page];
+  }
+  [[nodiscard]] bool holds(std::uint64_t key) const noexcept {
+    const std::unique_ptr<Page>& page = pages_[index_of(key) / per_page];
+    return page && (*page)[index_of(key) % per_page] == key;
+  }
+
+ private:
+  static constexpr std::size_t per_page = size / 256;
+  using Page = std::array<T, per_page>;
+  static std::size_t index_of(std::uint64_t key) noexcept { return (key >> 32) % size; }
+
+  std::array<std::unique_ptr<Page>, size / per_page> pages_;
+};
+
 /// Each batch is followed twice: as it is, and as its client's records without their timestamps.
 class DupProduce final : public GuaranteeRule<AdvertisedRule> {
  public:
@@ -106,7 +128,7 @@ class DupProduce final : public GuaranteeRule<AdvertisedRule> {
   }
   /// Equal records with other timestamps are no sign of a retry if the client has also had them acknowledged.
   [[nodiscard]] bool may_repeat(const Sent& s, std::uint64_t other_stamp, std::uint64_t key) const noexcept {
-    return s.stamp == 0 || (s.stamp != other_stamp && (written_.empty() || written_[(key >> 32) % max_written] != key));
+    return s.stamp == 0 || (s.stamp != other_stamp && !written_.holds(key));
   }
 
   void on_joined(const model::TopicsJoined& topics) { former_[topics.kept] = topics.merged.index; }
@@ -115,10 +137,6 @@ class DupProduce final : public GuaranteeRule<AdvertisedRule> {
     const model::Topic& kept = partition.topic->joined ? *partition.topic->joined : *partition.topic;
     const std::uint32_t* const former = former_.find(kept);
     return {mixed(s.hash, kept.index), mixed(s.hash, former ? *former : kept.index)};
-  }
-  Newest& newest_of(std::uint64_t key) {
-    if (newest_.empty()) newest_.resize(max_newest);
-    return newest_[(key >> 32) % max_newest];
   }
 
   void on_sent(const model::BatchSent& sent) {
@@ -131,7 +149,7 @@ class DupProduce final : public GuaranteeRule<AdvertisedRule> {
     const Stamp& at = request.first;
     const auto keys = keys_of(s, partition);
     if (!doubts_.empty()) check_doubts(s, partition, keys, at);
-    Newest& n = newest_of(keys[0]);
+    Newest& n = newest_[keys[0]];
     if (n.key == keys[0] && n.at.time_ns > at.time_ns) return;
     auto& sender = senders_[conn()];
     if (!sender || !same_text(sender->client_id, conn().client_id))
@@ -163,8 +181,7 @@ class DupProduce final : public GuaranteeRule<AdvertisedRule> {
     for (const Sent& s : *batches) {
       if (s.stamp == 0) continue;
       const std::uint64_t key = keys_of(s, a.partition)[0];
-      if (written_.empty()) written_.resize(max_written);
-      written_[(key >> 32) % max_written] = key;
+      written_[key] = key;
     }
   }
 
@@ -181,7 +198,7 @@ class DupProduce final : public GuaranteeRule<AdvertisedRule> {
       const auto [key, former] = keys_of(s, *write.partition);
       if (Doubt* const d = doubts_.get(key, room_))
         *d = {.code = code, .at = at, .sent_ns = request.first.time_ns, .stamp = s.stamp};
-      Newest& n = newest_of(newest_of(key).key == key ? key : former);
+      Newest& n = newest_[newest_[key].key == key ? key : former];
       if (!n.sender || (n.key != key && n.key != former)) continue;
       if (n.sender->conversation == conn().number && n.serial == request.serial) {
         n.unanswered = code == 0;
@@ -231,8 +248,8 @@ class DupProduce final : public GuaranteeRule<AdvertisedRule> {
   PerConnection<std::shared_ptr<const Witness>> senders_{model()};
   ExpiringRoom room_{*this, "batches with an unknown outcome", 200'000};
   Bounded<std::uint64_t, Doubt> doubts_;
-  std::vector<Newest> newest_;  ///< by their hash; a later one takes the place
-  std::vector<std::uint64_t> written_;  ///< Likewise, the keys of acknowledged records without their timestamps.
+  Places<Newest, max_newest> newest_;  ///< by their hash; a later one takes the place
+  Places<std::uint64_t, max_written> written_;  ///< Likewise, the keys of acknowledged records without their timestamps.
 };
 
 }  // namespace
