@@ -407,6 +407,12 @@ Diagnosis Diagnoser::unframed(const NotAFrame& bytes, MessageBytes due) {
   return message(due);
 }
 
+std::vector<Mistake> Diagnosis::located_mistakes() const {
+  std::vector<Mistake> located = mistakes;
+  if (locate_first) locate_first(located.front());
+  return located;
+}
+
 Diagnosis Diagnoser::batch(const BatchBytes& input, const Batch* batch, const Error& error) {
   const bool unopened = error.code == Code::tooLarge || error.code == Code::tooDense || error.code == Code::redacted;
   if (unopened || (batch != nullptr && batch->draft)) return {};
@@ -420,6 +426,18 @@ Diagnosis Diagnoser::batch(const BatchBytes& input, const Batch* batch, const Er
   Diagnosis result;
   std::vector<Candidate> candidates = inquiry.recall(subject);
   const bool is_legacy = sound && batch->magic < 2;
+  const auto locate_in = [&](bool decompressed, Mistake& mistake, std::size_t offset, std::size_t length,
+                             std::string_view right) {
+    const Source source = decompressed ? Source{subject.decompressed(), 0, secret_from} : outer;
+    if (!decompressed) offset += batch_at;
+    // add_once() compares the corrections of several mistakes.
+    if (!input.locates_later || candidates.size() > 1) return locate(mistake, source, offset, length, right);
+    // The next search overwrites the decompressed bytes.
+    std::string copy(decompressed ? text(source.bytes) : "");
+    result.locate_first = [=, copy = std::move(copy), right = std::string(right)](Mistake& first) {
+      locate(first, decompressed ? Source{bytes_of(copy), 0, secret_from} : source, offset, length, right);
+    };
+  };
   if (candidates.empty()) {
     inquiry.begin_search(subject, sound ? batch->payload.size() : 0);
     if (const auto found = sound ? inquiry.find_container(*batch, input.records) : std::nullopt) {
@@ -428,7 +446,7 @@ Diagnosis Diagnoser::batch(const BatchBytes& input, const Batch* batch, const Er
       mistake.message = found->message;
       mistake.field = "batches[" + std::to_string(input.index) + "]." + std::string(found->field);
       mistake.count = 1;
-      locate(mistake, outer, batch_at + found->offset, found->length, found->right);
+      locate_in(false, mistake, found->offset, found->length, found->right);
       if (keeps_corrected_) result.corrected.push_back(found->corrected);
       return result;
     }
@@ -438,8 +456,7 @@ Diagnosis Diagnoser::batch(const BatchBytes& input, const Batch* batch, const Er
   if (is_legacy) return {};
 
   const auto locate_edit = [&](Mistake& mistake, const Edit& edit) {
-    locate(mistake, edit.decompressed ? Source{subject.decompressed(), 0, secret_from} : outer,
-           edit.offset + (edit.decompressed ? 0 : batch_at), edit.length, edit.right);
+    locate_in(edit.decompressed, mistake, edit.offset, edit.length, edit.right);
   };
   for (Candidate& candidate : candidates) {
     Mistake mistake = mistake_of(subject, candidate);
@@ -450,7 +467,7 @@ Diagnosis Diagnoser::batch(const BatchBytes& input, const Batch* batch, const Er
   if (!result.mistakes.empty() || !sound) return result;
   if (error.limit == Limit::payload) {
     Mistake& stop = result.mistakes.emplace_back(where_codec_stops(input, *batch, error, inquiry.was_thorough()));
-    locate(stop, outer, batch_at + static_cast<std::size_t>(stop.offset), static_cast<std::size_t>(stop.length), {});
+    locate_in(false, stop, static_cast<std::size_t>(stop.offset), static_cast<std::size_t>(stop.length), {});
     return result;
   }
   const Edit stop = trace_failure(subject, true).stop;

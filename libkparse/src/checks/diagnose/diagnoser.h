@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -44,6 +45,9 @@ struct BatchBytes {
   std::int64_t index = 0;  ///< Of the batch in its field.
   std::size_t hidden = 0;  ///< The bytes before `message` that the offsets count too: 4 for a size field.
   bool secret = false;
+  /// An excerpt needs a search for secrets, which is wasted on a mistake that is only counted. With this, read the
+  /// position and the excerpt from Diagnosis::located_mistakes(), while `message` is still valid.
+  bool locates_later = false;
 };
 
 struct Diagnosis {
@@ -63,8 +67,10 @@ struct Diagnosis {
   std::vector<Mistake> equivalent = {};
   /// After Diagnoser::keep_corrected(): the whole message or batch with each of the explained `mistakes` corrected.
   std::vector<std::string> corrected = {};
+  std::function<void(Mistake&)> locate_first = {};  ///< See BatchBytes::locates_later.
 
   [[nodiscard]] bool is_explained() const noexcept { return !mistakes.empty() && mistakes[0].kind != "unexplained"; }
+  [[nodiscard]] std::vector<Mistake> located_mistakes() const;
   /// "Produce v9", "Fetch v12 response" or the name of another message.
   [[nodiscard]] std::string subject() const;
   /// All mistakes as the rest of a sentence, with its full stop.

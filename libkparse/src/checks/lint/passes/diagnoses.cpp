@@ -59,8 +59,9 @@ void Diagnoses::select(int rule) {
   named_.set(bit, std::ranges::any_of(desk_.options().select, [&](const std::string& pattern) {
                return find_rule(pattern) == &entry_of(rule).info;
              }));
-  symptom_rules_.set(bit, relation_of(id) == Relation::symptom);
-  header_rules_.set(bit, relation_of(id) == Relation::header);
+  const Relation relation = relation_of(id);
+  symptom_rules_.set(bit, relation == Relation::symptom);
+  header_rules_.set(bit, relation == Relation::header);
   consequences_.set(bit, can_be_consequence(id));
   related_ |= symptom_rules_ | consequences_;
   wants_notes_ = wants_notes_ || consequences_.test(bit) || std::ranges::count(after_notes, id) > 0;
@@ -204,7 +205,7 @@ bool Diagnoses::hides_malformed(int rule, const Place& place, const Conn* connec
 }
 
 std::vector<Mistake> Diagnoses::mistakes_for(int rule, std::string& sentence) {
-  if (reporting_ != nullptr) return reporting_->mistakes;
+  if (reporting_ != nullptr) return reporting_->located_mistakes();
   if (!checksum_.empty()) return std::exchange(checksum_, {});
   const std::string_view id = entry_of(rule).info.id;
   if (!symptom_rules_.test(static_cast<std::size_t>(rule)) && id != "KP-FRAME-TRUNC") return {};
@@ -214,7 +215,7 @@ std::vector<Mistake> Diagnoses::mistakes_for(int rule, std::string& sentence) {
                                                          : nullptr;
   if (diagnosis == nullptr) return {};
   if (diagnosis->is_explained()) sentence += " Likely cause: " + diagnosis->text();
-  return diagnosis->mistakes;
+  return diagnosis->located_mistakes();
 }
 
 std::vector<Finding::Alias> Diagnoses::aliases() const {
@@ -353,7 +354,9 @@ void Diagnoses::diagnose_batch(std::uint64_t position, std::int32_t index, const
   if (is_misread() && !is_before_mistake()) return;
   use();
   crc_is_separate_ = false;
-  batch_.emplace(diagnoser_.batch(bytes_of_batch(position, index), batch, error));
+  diagnose::BatchBytes input = bytes_of_batch(position, index);
+  input.locates_later = true;
+  batch_.emplace(diagnoser_.batch(input, batch, error));
   // What follows a batch with a wrong length or header is no batch.
   batch_ends_field_ = batch == nullptr || !batch->readable || (batch->crc_checked && !batch->crc_valid);
   if (batch_ends_field_ && batch != nullptr && batch->readable && batch->magic == 2 && !batch_->is_explained())
