@@ -36,10 +36,14 @@ Wants Partitions::wants() const noexcept {
 [[gnu::always_inline]] inline Partition* Partitions::get(const TopicRef& topic, std::int32_t number) {
   const Topic* const owner = topics_.of(topic);
   if (owner == nullptr) return nullptr;
-  Partition*& recent = recent_[(owner->index * 61 + static_cast<std::uint32_t>(number)) % recent_.size()];
-  if (recent == nullptr || recent->topic != owner || recent->number != number) recent = look_up(*owner, number);
-  if (recent != nullptr) recent->seen_ns = traffic_.now.time_ns;
-  return recent;
+  const std::uint32_t hash = owner->index * 2'654'435'761U + static_cast<std::uint32_t>(number);
+  Partition* found = recent_[hash & (recent_.size() - 1)];
+  if (found == nullptr || found->topic != owner || found->number != number) {
+    found = look_up(*owner, number);
+    recent_[hash & (recent_.size() - 1)] = found;
+  }
+  if (found != nullptr) found->seen_ns = traffic_.now.time_ns;
+  return found;
 }
 
 const Partition* Partitions::of(const TopicRef& topic, std::int32_t number) { return get(topic, number); }
@@ -53,6 +57,7 @@ const Partition* Partitions::of(const TopicRef& topic, std::int32_t number) { re
     added->topic = &topic;
     added->number = number;
     found = partitions.emplace(number, added).first;
+    if (added->index > recent_.size() / 2) recent_.resize(2 * recent_.size());
   }
   return found->second;
 }
@@ -74,7 +79,7 @@ void Partitions::join(const TopicsJoined& topics) {
 }
 
 void Partitions::expire(std::int64_t before_ns) {
-  recent_ = {};
+  std::ranges::fill(recent_, nullptr);
   partitions_.expire(before_ns,
                      [this](const Partition& partition) { by_topic_[*partition.topic].erase(partition.number); });
 }

@@ -165,7 +165,8 @@ class Partitions final : public Part,
   const Connections& traffic_;
   Topics& topics_;
   Pool<Partition> partitions_;
-  std::array<Partition*, 1'024> recent_{};
+  /// Spares most searches in `by_topic_`. Its size is a power of two, and grows with the number of partitions.
+  std::vector<Partition*> recent_ = std::vector<Partition*>(256);
   Slot<Topic, std::map<std::int32_t, Partition*>> by_topic_;
   Pool<Write> in_flight_;
   Quota write_quota_;
