@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "analysis/common/merge_limits.h"
+#include "base/support/extract_inputs.h"
 #include "model/core/budget.h"
+#include "platform/paths.h"
 
 namespace kparse::analysis::report {
 
@@ -22,6 +24,10 @@ Report::Report(const Summary& s, NodeClues clues)
       nodes(s, std::move(clues)),
       timeline(s.timeline ? &*s.timeline : nullptr) {
   for (NamedTopic& topic : topics) clusters.qualify(topic.label, topic.row.topic.cluster);
+  redacted = extract_mark::of_inputs(summary).content;
+  one_folder = std::ranges::all_of(summary.inputs, [this](const capture::FileInfo& file) {
+    return platform::folder_prefix(file.name) == platform::folder_prefix(summary.inputs.front().name);
+  });
   full = limits_reached(*this);
   if (timeline != nullptr) merge_limits(full, timeline->limits);
   for (const Shard& shard : s.shards) {

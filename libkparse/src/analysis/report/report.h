@@ -84,6 +84,8 @@ struct Report {
   std::vector<NamedBroker> brokers;
   Nodes nodes;
   std::vector<ConsumerRack> consumer_racks;
+  bool redacted = false;               ///< `kparse extract` has replaced the content of some input.
+  bool one_folder = false;             ///< All inputs are in the same folder.
   bool details = false;                ///< The summary was made with --details.
   const timeline::Timeline* timeline;  ///< Null if the summary has none.
   std::vector<TableLimit> full;        ///< The tables that left something out.

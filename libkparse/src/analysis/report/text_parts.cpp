@@ -24,13 +24,8 @@ std::string files_shown(const std::vector<capture::FileInfo>& files) {
 }
 
 std::string capture_shown(const Report& r, const Stamp& stamp) {
-  const std::vector<capture::FileInfo>& files = r.summary.inputs;
-  std::string_view name = r.capture(stamp);
-  const std::string_view folder = platform::folder_prefix(name);
-  for (const capture::FileInfo& f : files) {
-    if (platform::folder_prefix(f.name) != folder) return shown(name);
-  }
-  return shown(name.substr(folder.size()));
+  const std::string_view name = r.capture(stamp);
+  return shown(r.one_folder ? name.substr(platform::folder_prefix(name).size()) : name);
 }
 
 bool is_internal(const Report& r, const ClientRow& client) {

@@ -13,7 +13,6 @@
 #include "analysis/render/sort_rows.h"
 #include "analysis/report/report.h"
 #include "base/support/ascii.h"
-#include "base/support/extract_inputs.h"
 #include "base/support/url.h"
 #include "kparse/schema.h"
 #include "model/producers/header_support.h"
@@ -279,7 +278,7 @@ RequiredHeader check_required(const Report& report, const std::string& form) {
   RequiredHeader required{.name = url::without_credentials(form)};
   const bool is_name =
       form.find('=') == std::string::npos && std::ranges::count(report.headers, form, &NamedHeader::name) > 0;
-  if (has_header_value(form) && !is_name && extract_mark::of_inputs(report.summary).content) {
+  if (has_header_value(form) && !is_name && report.redacted) {
     required.doubt = "the values of headers are redacted";
     return required;
   }

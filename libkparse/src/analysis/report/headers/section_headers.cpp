@@ -8,7 +8,6 @@
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
 #include "analysis/render/sort_rows.h"
-#include "base/support/extract_inputs.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -29,7 +28,7 @@ std::string validity(const NamedHeader& h) {
 /// Names of one convention that equally many records carry are one word: "CloudEvents: ce_id ce_source ce_type 100 %".
 std::vector<std::string> words(std::vector<const NamedHeader*> headers, std::uint64_t records, std::string_view of_what,
                                const Report& r) {
-  const bool all_names = r.least_rows > 0, redacted = extract_mark::of_inputs(r.summary).content;
+  const bool all_names = r.least_rows > 0;
   constexpr std::size_t most_columns = 60;
   sort_rows(headers, [](const NamedHeader* a, const NamedHeader* b) { return a->records > b->records; });
   std::vector<std::string> out;
@@ -51,7 +50,7 @@ std::vector<std::string> words(std::vector<const NamedHeader*> headers, std::uin
       }
     }
     if (hidden > 0) names += fmt::format(" and {} more (see --all)", hidden);
-    std::string word = names + " " + share(h.records, records) + std::string(of_what) + (redacted ? "" : validity(h));
+    std::string word = names + " " + share(h.records, records) + std::string(of_what) + (r.redacted ? "" : validity(h));
     if (!of.empty() && h.name != "traceparent") word += fmt::format(" ({})", of);
     if (h.nulls > 0) word += fmt::format(", {}", plural(h.nulls, "null value"));
     out.push_back(std::move(word));
@@ -128,7 +127,7 @@ void describe_headers(Fields& f, const Report& r) {
     f.count("nulls", h.nulls);
     f.text_or_null("kind", h.kind);
     if (h.draft) f.text_or_null("registered", h.registered);
-    if (h.name == "traceparent") f.count("invalid", h.invalid, !extract_mark::of_inputs(r.summary).content);
+    if (h.name == "traceparent") f.count("invalid", h.invalid, !r.redacted);
     const std::array<std::uint64_t, 3>& counts = copies[h.name];
     // Names that are not UTF-8 may have been joined.
     const bool known = counts[0] + counts[1] + counts[2] == h.count;
