@@ -58,10 +58,11 @@ Status analyze_capture(const std::string& name, PipelineOptions pipeline, const 
     return unless_stopped(summary, std::move(status));
   side.unfinished = !unfinished_file(summary.run).empty();
   if (summary.run.analysed_nothing()) nothing_analysed = nothing_analysed_line(summary.run);
-  StringOutput report;
-  if (Status status = render(summary, {.format = Format::json}, report); !status.ok()) return status;
-  const std::string json(report.text());
-  side.report.Parse<rapidjson::kParseIterativeFlag>(json.data(), json.size());
+  {
+    StringOutput report;
+    if (Status status = render(summary, {.format = Format::json}, report); !status.ok()) return status;
+    side.report.Parse<rapidjson::kParseIterativeFlag>(report.text().data(), report.text().size());
+  }
   if (selects_messages(pipeline.filter))
     side.period = Period{static_cast<double>(pipeline.from_ns.value_or(0)) / 1e9,
                          static_cast<double>(pipeline.to_ns.value_or(INT64_MAX)) / 1e9};
