@@ -49,10 +49,49 @@ TEST_F(Protobuf, ReadableForms) {
   proto3(R"(import "confluent/type/decimal.proto"; enum State { NEW = 0; PAID = 1; }
             message M { State state = 1; confluent.type.Decimal total = 2; })");
   EXPECT_EQ(hex("00  12 06 0a 02 07 cf 18 02"), R"({"total":{"value":"B88=","scale":2}})");
-  // The order of the members is libprotobuf's, and changed with its release 22.
-  EXPECT_TRUE(value_.readable == R"({"total":"19.99","state":"NEW"})" ||
-              value_.readable == R"({"state":"NEW","total":"19.99"})")
-      << value_.readable;
+  EXPECT_EQ(value_.readable, R"({"total":"19.99","state":"NEW"})");
+}
+
+TEST_F(Protobuf, Numbers) {
+  proto3(
+      "message M { int32 a = 1; sint32 b = 2; uint64 c = 3; sfixed64 d = 4; bool e = 5; repeated float f = 6; "
+      "repeated double g = 7; sint64 h = 8; fixed32 i = 9; }");
+  EXPECT_EQ(hex("00  08 feffffffffffffffff01  10 ffffffff0f  18 ffffffffffffffffff01  21 feffffffffffffff  28 02"),
+            R"({"a":-2,"b":-2147483648,"c":"18446744073709551615","d":"-2","e":true})");
+  EXPECT_EQ(hex("00  40 03  4d ffffffff  08 00  28 00"), R"({"h":"-2","i":4294967295})");
+  EXPECT_EQ(hex("00  32 0c cdcccc3d 0000c07f 000080ff  35 00000080"), R"({"f":[0.1,"NaN","-Infinity",-0]})");
+  EXPECT_EQ(hex("00  3a 10 343333333333d33f 000000000000f03f"), R"({"g":[0.30000000000000004,1]})");
+  EXPECT_TRUE(reason("00  32 03 000000", ValueProblem::mismatch).ends_with("a packed field or a group is broken"));
+}
+
+TEST_F(Protobuf, MessagesMergeAndTheLastOfAOneofWins) {
+  proto3("message M { M m = 1; repeated int32 r = 2; oneof o { int32 n = 3; M x = 4; } }");
+  EXPECT_EQ(hex("00  0a 02 10 01  10 05  0a 04 10 02 18 07"), R"({"m":{"r":[1,2],"n":7},"r":[5]})");
+  EXPECT_EQ(hex("00  22 02 10 01  18 00"), R"({"n":0})");
+  EXPECT_EQ(hex("00  22 02 10 01  18 00  22 02 10 02  22 02 10 03"), R"({"x":{"r":[2,3]}})");
+}
+
+TEST_F(Protobuf, MapsAreSortedAndEntriesHaveDefaults) {
+  proto3("message M { map<sint32, string> a = 1; map<string, M> b = 2; map<bool, int64> c = 3; }");
+  EXPECT_EQ(hex("00  0a 05 08 14 12 01 78  0a 00  0a 02 08 01  0a 02 08 04"),
+            R"({"a":{"-1":"","0":"","2":"","10":"x"}})");
+  EXPECT_EQ(hex("00  12 03 0a 01 62  12 09 12 04 1a 02 08 01 0a 01 61"), R"({"b":{"a":{"c":{"true":"0"}},"b":{}}})");
+}
+
+TEST_F(Protobuf, OnlyProto3KeepsANumberThatAnEnumLacks) {
+  proto3("enum E { A = 0; } message M { repeated E e = 1; }");
+  EXPECT_EQ(hex("00  0a 02 00 07"), R"({"e":["A",7]})");
+  use("PROTOBUF", "enum E { A = 0; } message M { repeated E e = 1; }");
+  EXPECT_EQ(reason("00  0a 02 00 07", ValueProblem::incomplete), "M.e has a number that its enum lacks");
+  EXPECT_EQ(value_.json, R"({"e":["A"]})");
+}
+
+TEST_F(Protobuf, TimesHaveThreeSixOrNineDecimals) {
+  proto3(R"(import "google/protobuf/duration.proto"; import "google/protobuf/timestamp.proto";
+            message M { google.protobuf.Timestamp t = 1; google.protobuf.Duration d = 2; })");
+  EXPECT_EQ(hex("00  0a 05 10 80c2d72f"), R"({"t":"1970-01-01T00:00:00.100Z"})");
+  EXPECT_EQ(hex("00  0a 0e 08 ffffffffffffffffff01 10 e807"), R"({"t":"1969-12-31T23:59:59.000001Z"})");
+  EXPECT_EQ(hex("00  12 0b 10 ffffffffffffffffff01"), R"({"d":"-0.000000001s"})");
 }
 
 TEST_F(Protobuf, MessageIndexes) {
@@ -114,6 +153,10 @@ TEST_F(Protobuf, NothingIsLeftOutSilently) {
   use("PROTOBUF", "message M { required int32 a = 1; optional group G = 2 { optional int32 b = 3; } }");
   EXPECT_EQ(reason("00", ValueProblem::mismatch), "it lacks the required a");
   EXPECT_TRUE(hex("00  08 01  13 18 01 14").starts_with(R"({"a":1}!is only partly decoded)"));
+  for (const char* group : {"00  08 01  13", "00  08 01  14", "00  08 01  13 1c"})
+    EXPECT_TRUE(reason(group, ValueProblem::mismatch).ends_with("a group is broken")) << group;
+  use("PROTOBUF", "message M { required int32 a = 1; repeated M m = 2; }");
+  EXPECT_EQ(reason("00  12 02 08 01  12 00", ValueProblem::mismatch), "it lacks the required a, m[1].a");
 }
 
 TEST_F(Protobuf, WhatLibprotobufWouldChangeSilently) {

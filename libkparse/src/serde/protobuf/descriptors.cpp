@@ -132,8 +132,7 @@ void strip_enum(pb::EnumDescriptorProto& type) {
   for (pb::EnumValueDescriptorProto& value : *type.mutable_value()) value.clear_options();
 }
 
-// Options need imports that registries leave out. Extensions and groups become unknown fields, which are reported,
-// because libprotobuf's JSON would drop them silently.
+// Options need imports that registries leave out. Extensions and groups become unknown fields, which are reported.
 void strip_message(pb::DescriptorProto& message) {
   const bool map_entry = message.options().map_entry() || has_true_option(message.options(), "map_entry");
   message.clear_options();
@@ -179,7 +178,7 @@ bool has_same_fields(const pb::Descriptor& a, const pb::Descriptor& b) {
   return true;
 }
 
-/// libprotobuf picks the JSON form of these types by their names alone, and may not end if the fields differ.
+/// The JSON form of these types is picked by their names alone, and relies on their fields.
 void check_well_known_types(const pb::DescriptorPool& pool) {
   for (const pb::FileDescriptor* file : well_known_files()) {
     for (int i = 0; i < file->message_type_count(); ++i) {

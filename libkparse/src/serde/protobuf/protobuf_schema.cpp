@@ -11,6 +11,7 @@
 #include "kparse/wrappers.h"
 #include "serde/protobuf/descriptors.h"
 #include "serde/protobuf/message_json.h"
+#include "serde/protobuf/versions.h"
 
 namespace kparse::serde {
 namespace {
@@ -50,7 +51,7 @@ const pb::Descriptor* message_at(const pb::FileDescriptor& file, const MessageIn
 class ProtobufSchema final : public CompiledSchema {
  public:
   ProtobufSchema(const SchemaText& schema, Imports& imports, const std::string& message)
-      : file_(build_descriptors(schema, message, imports, pool_)), default_(find_message(message)), json_(pool_) {}
+      : file_(build_descriptors(schema, message, imports, pool_)), default_(find_message(message)) {}
 
   [[nodiscard]] std::string_view type() const noexcept override { return "PROTOBUF"; }
 

@@ -5,7 +5,6 @@
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/io/tokenizer.h>
 #include <google/protobuf/stubs/common.h>
-#include <google/protobuf/util/type_resolver.h>
 
 #include <string>
 #include <string_view>
@@ -46,8 +45,6 @@ class ProtobufErrors : public google::protobuf::io::ErrorCollector,
 };
 
 #ifdef KPARSE_PROTOBUF_ON_ABSEIL
-using ProtobufStatus = absl::Status;
-
 /// libprotobuf logs bad input to stderr. Nothing is logged in the process while one of these exists.
 class LogSilencer {
  public:
@@ -70,16 +67,24 @@ class LogSilencer {
   static inline absl::LogSeverityAtLeast level_{};
 };
 #else
-using ProtobufStatus = google::protobuf::util::Status;
 using google::protobuf::LogSilencer;
 #endif
 
-/// Whether libprotobuf refuses a value in which this string field is not UTF-8.
-inline bool parser_checks_utf8(const google::protobuf::FieldDescriptor& field) {
+/// Whether a value is invalid if this string field is not UTF-8.
+inline bool requires_utf8(const google::protobuf::FieldDescriptor& field) {
 #if GOOGLE_PROTOBUF_VERSION >= 4'023'000
   return field.requires_utf8_validation();
 #else
   return field.file()->syntax() == google::protobuf::FileDescriptor::SYNTAX_PROTO3;
+#endif
+}
+
+/// Whether a number that the field's enum lacks is an unknown field.
+inline bool has_closed_enum(const google::protobuf::FieldDescriptor& field) {
+#if GOOGLE_PROTOBUF_VERSION >= 4'023'000
+  return field.legacy_enum_field_treated_as_closed();
+#else
+  return field.file()->syntax() != google::protobuf::FileDescriptor::SYNTAX_PROTO3;
 #endif
 }
 
