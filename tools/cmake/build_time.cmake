@@ -16,9 +16,9 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")  # At -Og, it loses track of whether an
   kparse_optimise(-Wno-maybe-uninitialized kparse_tool_commands)
 endif()
 kparse_optimise("-O1;-foptimize-sibling-calls" kparse_lint_rare kparse_platform kparse_platform_process kparse_diagnose kparse_analysis_audit kparse_analysis_details kparse_analysis_diff kparse_analysis_groups
-  kparse_analysis_annotate kparse_analysis_incidents kparse_analysis_kinds kparse_analysis_saved
+  kparse_analysis_incidents kparse_analysis_kinds
   kparse_analysis_trace kparse_analysis_transactions
-  kparse_tool_craft kparse_tool_decrypt kparse_tool_extract kparse_tool_paste kparse_tool_proxy
+  kparse_tool_craft kparse_tool_decrypt kparse_tool_extract kparse_tool_proxy
   kparse_tool_relay kparse_tool_top)
 
 # Each unit of rules compiles the model's templates again.

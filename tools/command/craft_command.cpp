@@ -156,13 +156,13 @@ class CraftCommand final : public Command {
     if (named == !to_.empty())
       return usage_error(context, "craft", named ? "the capture is named twice" : "the name of the capture is missing (- is standard output)");
     const std::string name = script_ == "-" ? "standard input" : script_;
-    std::vector<std::uint8_t> bytes;
+    std::string bytes;
     const InputFile in = open_input(script_);
     if (!in || !read_all(in.get(), bytes)) {
       context.diagnostics.error(name, platform::error_text());
       return status_input;
     }
-    const std::string content = text_file_to_utf8({bytes.begin(), bytes.end()});
+    const std::string content = text_file_to_utf8(std::move(bytes));
     if (!plain_utf8(content))
       context.diagnostics.warning(name, "is not UTF-8, and its bytes are used as they are. For text, save it as UTF-8");
     craft::Script script;

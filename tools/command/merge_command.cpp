@@ -105,9 +105,8 @@ class MergeCommand final : public Command {
     // A capture that was named by mistake may be huge.
     std::string bytes(32, '\0');
     bytes.resize(std::fread(bytes.data(), 1, bytes.size(), in.get()));
-    std::vector<std::uint8_t> rest;
-    if (std::ferror(in.get()) != 0 || (starts_part(bytes) && !read_all(in.get(), rest))) return platform::error_text();
-    const Status status = load_part(bytes.append(text(rest)), part);
+    if (std::ferror(in.get()) != 0 || (starts_part(bytes) && !read_all(in.get(), bytes))) return platform::error_text();
+    const Status status = load_part(bytes, part);
     if (status.failure != Failure::bad_summary) (void)exit_status(status);
     return std::string(status.message());
   }

@@ -19,6 +19,7 @@
 #include "checks/diagnose/snappy_payload.h"
 #include "checks/lint/records/bad_batches.h"
 #include "kparse/compress.h"
+#include "kparse/convert.h"
 #include "kparse/framing.h"
 #include "analysis/render/human.h"
 
@@ -102,9 +103,9 @@ class XerialCommand final : public Command {
     }
     if (little_endian_) how.xerial_version = how.xerial_compatible = swapped_one;
 
-    std::vector<std::uint8_t> bytes;
+    std::string content;
     const InputFile in = open_input(input_);
-    if (!in || !read_all(in.get(), bytes)) {
+    if (!in || !read_all(in.get(), content)) {
       const int error = errno;
       // Short names such as 20240101 are valid hex too.
       const auto hex = parse_hex(input_);
@@ -115,6 +116,7 @@ class XerialCommand final : public Command {
       context.diagnostics.error(name(), platform::error_text(error));
       return status_input;
     }
+    const Bytes bytes = bytes_of(content);
     if (auto parsed = hex_ ? parse_hex(as_text(bytes)) : std::nullopt)
       return encoding ? encode(context, *parsed, how) : decode(context, *parsed);
     if (encoding && hex_) {
@@ -167,7 +169,7 @@ class XerialCommand final : public Command {
 
   void write(Context& context, Bytes bytes) const {
     if (!hex_) return context.out.write(as_text(bytes));
-    for (const std::uint8_t b : bytes) context.out.print("{:02x}", b);
+    context.out.write(to_hex(bytes));
     context.out.write('\n');
   }
 

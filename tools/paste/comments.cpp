@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "paste/characters.h"
 #include "paste/paste.h"
 #include "process/words.h"
 
@@ -70,35 +71,39 @@ std::string_view take_string(std::string_view& text) noexcept {
 
 }  // namespace
 
-std::string without_comments(std::string_view text) {
+std::string_view without_comments(std::string_view text, std::string& out) {
+  if (!contains(text, "#") && !contains(text, "//") && !contains(text, "/*")) return text;
+  static constexpr CharacterSet markers("#/");
   const CommentReader comments(text);
-  std::string out;
+  out.reserve(text.size());
   while (!text.empty()) {
     if (comments.take(text)) {
       out += ' ';
     } else {
-      out += text[0];
-      text.remove_prefix(1);
+      const std::string_view code = text.substr(0, markers.find_in(text, 1));
+      out += code;
+      text.remove_prefix(code.size());
     }
   }
   return out;
 }
 
 std::optional<std::string> commented_numbers(std::string_view text) {
-  std::string code = without_comments(text);
+  std::string copy;
+  std::string_view code = without_comments(text, copy);
   for (const std::string_view marker : {";", "--"})
-    if (starts_comments(marker, code)) code = without_line_ends(marker, code);
-  if (code == text || !is_numbers(code)) return std::nullopt;
+    if (contains(code, marker) && starts_comments(marker, code)) code = copy = without_line_ends(marker, code);
+  if (code.data() == text.data() || code == text || !is_numbers(code)) return std::nullopt;
   // The spaces that aligned the comments would suggest a dump with offsets.
   std::string numbers;
   for (std::string_view rest = code; !rest.empty();) numbers.append(trimmed(take_line(rest))) += '\n';
   return numbers;
 }
 
-std::string without_comments_after_strings(std::string_view text) {
-  if (text.find('\\') < text.find_first_of("'\"")) return std::string(text);  // A literal without quotes.
+std::string_view without_comments_after_strings(std::string_view text, std::string& out) {
+  if (!has_any_of(text, "#/") || !has_any_of(text, "'\"")) return text;
+  if (text.find('\\') < quote_marks.find_in(text)) return text;  // A literal without quotes.
   const CommentReader comments(text);
-  std::string out;
   for (bool has_bytes = false; !text.empty();) {
     out += take_while(text, [](char c) { return c != '"' && c != '\''; });
     if (text.empty()) break;

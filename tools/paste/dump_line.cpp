@@ -9,12 +9,16 @@
 namespace kparse::cli {
 namespace {
 
-bool is_space(char c) noexcept { return c == ' ' || c == '\t'; }
+constexpr auto is_space = [](char c) noexcept { return c == ' ' || c == '\t'; };
+
+bool is_blank_text(std::string_view text) noexcept { return std::ranges::all_of(text, is_space); }
 
 /// Spaces are ignored, because Wireshark adds one and web pages collapse them.
 bool is_text_column(std::string_view text, std::string_view bytes) noexcept {
-  text = trimmed(text);
-  if (!bytes.starts_with('|') && !text.ends_with('|')) take_prefix(text, "| ");  // A table without an outer border.
+  take_while(text, is_space);
+  while (!text.empty() && is_space(text.back())) text.remove_suffix(1);
+  if (!bytes.starts_with('|') && text.starts_with('|') && !text.ends_with('|'))
+    take_prefix(text, "| ");  // A table without an outer border.
   if (text.size() >= 2 &&
       ((text.front() == '|' && text.back() == '|') || (text.front() == '>' && text.back() == '<')) &&
       !(bytes.starts_with(text.front()) && text.size() == bytes.size()))
@@ -23,9 +27,12 @@ bool is_text_column(std::string_view text, std::string_view bytes) noexcept {
     take_while(text, is_space);
     if (byte == ' ') continue;
     const bool printable = byte > ' ' && byte < '\x7f';
-    if (!(printable ? take_prefix(text, {&byte, 1}) : take_prefix(text, ".") || take_prefix(text, "·"))) return false;
+    if (text.starts_with(printable ? byte : '.'))
+      text.remove_prefix(1);
+    else if (printable || !text.starts_with('\xc2') || !take_prefix(text, "·"))
+      return false;
   }
-  return trimmed(text).empty();
+  return is_blank_text(text);
 }
 
 /// od prints octal unless it is told otherwise: three digits for a byte, six for a word.
@@ -38,8 +45,7 @@ bool append_group(DumpLine& line, std::string_view group) {
     return true;
   }
   if (group.size() % 2 != 0 || group.size() > line.width) return false;
-  for (std::size_t at = 0; at < group.size(); at += 2)
-    line.bytes += static_cast<char>(number_in(group.substr(at, 2), 16).value());
+  for (std::size_t at = 0; at < group.size(); at += 2) line.bytes += byte_of_digits(group[at], group[at + 1]);
   return true;
 }
 
@@ -61,13 +67,13 @@ std::optional<DumpLine> parse_dump_line(std::string_view text) {
   line.indented = !take_while(text, is_space).empty();
   take_prefix(text, "|");
   const bool prefixed = take_prefix(text, "0x");
-  line.offset = take_while(text, is_hex_digit);
+  line.offset = take_hex_digits(text);
   line.marked = take_prefix(text, ":") || take_prefix(text, "|") || take_prefix(text, " |");
-  if (line.offset.size() < 4 || line.offset.size() > 16 || (prefixed && !line.marked)) return std::nullopt;
-  while (!trimmed(text).empty() && !ends_quotation(text)) {
+  if (!may_be_offset(line.offset) || (prefixed && !line.marked)) return std::nullopt;
+  while (!is_blank_text(text) && !ends_quotation(text)) {
     if (!line.bytes.empty() && (line.has_text = is_text_column(text, line.bytes))) break;
     const std::size_t gap = take_while(text, is_space).size();
-    const std::string_view group = take_while(text, is_hex_digit);
+    const std::string_view group = take_hex_digits(text);
     if (line.width == 0) line.width = group.size();
     const bool halfway = line.width == 2 && line.bytes.size() % 8 == 0 && line.bytes.size() % 16 != 0;
     const bool right_aligned = line.width == 8 && gap + group.size() == 9;  // the last word of xxd -e

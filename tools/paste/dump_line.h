@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "kparse/convert.h"
+#include "paste/characters.h"
 
 namespace kparse::cli {
 
@@ -34,6 +34,10 @@ struct DumpLine {
 /// Nothing unless all of `digits` are a number in that base.
 [[nodiscard]] std::optional<std::uint64_t> number_in(std::string_view digits, int base) noexcept;
 
+[[nodiscard]] constexpr bool may_be_offset(std::string_view digits) noexcept {
+  return digits.size() >= 4 && digits.size() <= 16;
+}
+
 /// `text` has no prefix. The result points into it.
 [[nodiscard]] std::optional<DumpLine> parse_dump_line(std::string_view text);
 
@@ -44,6 +48,5 @@ struct DumpLines {
 
 /// The lines of the dumps in a log, whatever precedes their offsets. Empty if none of them has a prefix.
 [[nodiscard]] DumpLines find_prefixed_lines(std::string_view text);
-[[nodiscard]] constexpr bool is_hex_digit(char c) noexcept { return hex_digit_value(c) >= 0; }
 
 }  // namespace kparse::cli

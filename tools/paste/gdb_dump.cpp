@@ -140,6 +140,7 @@ class MemoryReader {
 }  // namespace
 
 std::optional<PasteResult> read_gdb_dump(std::string_view text) {
+  if (!contains(text, "x") || !contains(text, ":")) return std::nullopt;
   std::vector<MemoryLine> lines;
   bool after_prompt = false;
   for (std::size_t number = 1; !text.empty(); ++number) {
@@ -164,10 +165,10 @@ std::optional<PasteResult> read_gdb_dump(std::string_view text) {
   return reader.result();
 }
 
-std::optional<std::string> with_repeats_expanded(std::string_view text) {
+std::optional<std::string_view> with_repeats_expanded(std::string_view text, std::string& out) {
+  if (!contains(text, "<")) return text;
   constexpr std::string_view opening = " <repeats ";
   constexpr std::size_t longest_element = 20, largest_text = std::size_t{16} << 20;
-  std::string out;
   for (std::size_t at = 0; (at = text.find(opening)) != std::string_view::npos;) {
     const std::string_view before = text.substr(0, at);
     std::string_view after = text.substr(at + opening.size());

@@ -47,9 +47,10 @@ std::size_t assemble(const std::vector<DumpLine>& lines, int base, bool swapped,
     } else if (offset != next) {
       return line.number;
     }
-    for (std::size_t at = 0; at < line.bytes.size(); at += line.word_size()) {
+    if (!swapped) chunk += line.bytes;
+    for (std::size_t at = 0; swapped && at < line.bytes.size(); at += line.word_size()) {
       const std::string_view group = std::string_view(line.bytes).substr(at, line.word_size());
-      swapped ? chunk.append(group.rbegin(), group.rend()) : chunk.append(group);
+      chunk.append(group.rbegin(), group.rend());
     }
     next = *offset + line.bytes.size();
     previous = &line;

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "paste/characters.h"
 #include "paste/paste.h"
 #include "process/words.h"
 
@@ -91,12 +92,12 @@ std::optional<PasteResult> read_string_literals(std::string_view text) {
   }
   // The shell removes the quotes from b'\x00'.
   if (text.starts_with("b\\")) text.remove_prefix(1);
-  if (text.find('\\') < text.find_first_of("'\"")) {
+  if (text.find('\\') < quote_marks.find_in(text)) {
     if (!text.starts_with('\\')) return std::nullopt;
     const std::string why = take_literal(text, 0, go_style, paste.chunks.emplace_back());
-    return why.empty() ? PasteResult{{paste}, ""} : paste_error(why);
+    return why.empty() ? only_reading(std::move(paste)) : paste_error(why);
   }
-  for (std::size_t open = 0; (open = text.find_first_of("'\"")) != std::string_view::npos;) {
+  for (std::size_t open = 0; (open = quote_marks.find_in(text)) != std::string_view::npos;) {
     const bool continues = !paste.chunks.empty() && trimmed(text.substr(0, open), " \t\n\\+b").empty();
     const char quote = text[open];
     const std::string_view before = text = text.substr(open + 1);
@@ -110,7 +111,7 @@ std::optional<PasteResult> read_string_literals(std::string_view text) {
       paste.chunks.push_back(std::move(bytes));
     }
   }
-  return paste.chunks.empty() ? std::nullopt : std::optional(PasteResult{{paste}, ""});
+  return paste.chunks.empty() ? std::nullopt : std::optional(only_reading(std::move(paste)));
 }
 
 }  // namespace kparse::cli

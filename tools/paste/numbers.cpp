@@ -5,15 +5,13 @@
 
 #include <fmt/format.h>
 
-#include "kparse/convert.h"
+#include "paste/characters.h"
 #include "paste/comments.h"
 #include "paste/paste.h"
 #include "process/words.h"
 
 namespace kparse::cli {
 namespace {
-
-bool is_hex(char c) noexcept { return hex_digit_value(c) >= 0; }
 
 struct NumberToken {
   std::string_view digits;
@@ -24,17 +22,18 @@ struct NumberToken {
 /// Calls `visit` for each number until it returns false. Returns false then, or if the text has anything else.
 template <class Visit>
 bool each_number(std::string_view text, Visit visit) {
-  constexpr std::string_view separators = " \t\n,:;-_.|";
+  static constexpr CharacterSet separators(" \t\n,:;-_.|");
   for (bool first = true;; first = false) {
-    const std::string_view gap = take_while(text, [&](char c) { return separators.find(c) != std::string_view::npos; });
-    if (contains(gap, "..")) return false;
-    if (take_prefix(text, "(byte)")) continue;
+    const std::string_view gap = take_while(text, [](char c) { return separators(c); });
+    if (gap.size() > 1 && std::ranges::search_n(gap, 2, '.')) return false;
     if (text.empty()) return true;
+    if (text[0] == '(' && take_prefix(text, "(byte)")) continue;
     NumberToken token;
     token.negative = gap.ends_with('-') && (gap.size() > 1 || first);
-    token.hex_prefix =
-        take_prefix(text, "0x") || take_prefix(text, "0X") || take_prefix(text, "%") || take_prefix(text, "x");
-    token.digits = take_while(text, is_hex);
+    const bool zero_x = text[0] == '0' && text.size() > 1 && to_lower(text[1]) == 'x';
+    token.hex_prefix = zero_x || text[0] == '%' || text[0] == 'x';
+    text.remove_prefix(zero_x ? 2 : token.hex_prefix ? 1 : 0);
+    token.digits = take_hex_digits(text);
     if (token.digits.size() > 1 && token.digits.ends_with('0') && text.starts_with('x')) {  // "0x000x03"
       token.digits.remove_suffix(1);
       text = {text.data() - 1, text.size() + 1};
@@ -44,9 +43,11 @@ bool each_number(std::string_view text, Visit visit) {
 }
 
 void append_hex(std::string& bytes, std::string_view digits) {
-  if (digits.size() == 1) bytes += static_cast<char>(hex_digit_value(digits[0]));
-  for (std::size_t at = 0; at + 1 < digits.size(); at += 2)
-    bytes += static_cast<char>(hex_digit_value(digits[at]) << 4 | hex_digit_value(digits[at + 1]));
+  if (digits.size() <= 2) return bytes.push_back(byte_of_digits(digits.size() == 2 ? digits[0] : '0', digits.back()));
+  const std::size_t before = bytes.size();
+  bytes.resize(before + digits.size() / 2);
+  char* to = &bytes[before];
+  for (std::size_t at = 0; at + 1 < digits.size(); at += 2) *to++ = byte_of_digits(digits[at], digits[at + 1]);
 }
 
 /// Java's bytes are signed.
@@ -60,7 +61,7 @@ std::optional<std::string> as_decimal(std::string_view text, bool padded = false
     return error == std::errc{} && stop == end && value <= (token.negative ? 128 : 255) &&
            (padded || token.hex_prefix || token.digits.size() == 1 || token.digits[0] != '0');
   });
-  return fits ? std::optional(bytes) : std::nullopt;
+  return fits ? std::optional(std::move(bytes)) : std::nullopt;
 }
 
 /// What the numbers in a text have in common.
@@ -103,47 +104,52 @@ std::optional<PasteResult> read_numbers(std::string_view text, bool decimal_firs
   PasteResult result;
   const auto add = [&result](std::string_view form, std::string bytes) {
     if (std::ranges::none_of(result.readings, [&](const Paste& other) { return other.chunks[0] == bytes; }))
-      result.readings.push_back({form, {std::move(bytes)}});
+      result.readings.push_back(paste_of(form, std::move(bytes)));
   };
   const auto decimal = shape->count > 1 || decimal_first ? as_decimal(text) : std::nullopt;
   if (decimal && (decimal_first || shape->negative || !shape->all_even)) add("decimal numbers", *decimal);
   if (decimal && (shape->negative || shape->prefixed > 0) && !result.readings.empty()) return result;
 
-  std::string bytes;
-  std::string digits;
-  (void)each_number(text, [&](const NumberToken& token) {
-    append_hex(bytes, token.digits);
-    digits += token.digits;
-    return true;
-  });
   // "0 3 0 d" has a byte in each number. "00 03 00 0" lacks half of one.
   const bool unpadded = shape->longest <= 2 && shape->count > 1 && each_number(text, [](const NumberToken& token) {
                           return token.digits.size() == 1 || token.digits[0] != '0' || token.hex_prefix;
                         });
-  if (shape->all_even || unpadded) add("hex", bytes);
-  if (digits.size() % 2 == 0 && !decimal_first && shape->prefixed <= 1) {  // Lines may break inside a byte.
-    append_hex(bytes = "", digits);
-    add("hex", bytes);
+  if (shape->all_even || unpadded) {
+    std::string bytes;
+    bytes.reserve(std::max(shape->count, shape->digits / 2));
+    (void)each_number(text, [&bytes](const NumberToken& token) { return append_hex(bytes, token.digits), true; });
+    add("hex", std::move(bytes));
   }
-  if (const auto last = decimal_first ? as_decimal(text, true) : decimal) add("decimal numbers", *last);
+  // Lines may break inside a byte.
+  if (!shape->all_even && shape->digits % 2 == 0 && !decimal_first && shape->prefixed <= 1) {
+    std::string digits, bytes;
+    (void)each_number(text, [&digits](const NumberToken& token) { return digits += token.digits, true; });
+    append_hex(bytes, digits);
+    add("hex", std::move(bytes));
+  }
+  // Padding makes a difference only if the numbers did not fit without it.
+  if (const auto last = decimal_first && !decimal ? as_decimal(text, true) : decimal) add("decimal numbers", *last);
   if (!result.readings.empty()) return result;
   if (decimal_first) return paste_error("the array has a number that is not a byte (-128 to 255)");
   return paste_error(
-      digits.size() % 2 == 0
+      shape->digits % 2 == 0
           ? "a number has an odd number of hex digits, which leaves half a byte"
-          : fmt::format("there is an odd number of hex digits ({}), which leaves half a byte", digits.size()));
+          : fmt::format("there is an odd number of hex digits ({}), which leaves half a byte", shape->digits));
 }
 
 std::optional<PasteResult> read_arrays(std::string_view pasted) {
-  const std::string text = without_comments(pasted);
+  if (!has_any_of(pasted, "[{<")) return std::nullopt;
+  static constexpr CharacterSet opening("[{<"), brackets("[{<]}>");
+  std::string copy;
+  const std::string_view text = without_comments(pasted, copy);
   std::vector<PasteResult> arrays;
   std::optional<PasteResult> other_numbers;  // The error of a short list that holds no bytes.
   std::string abbreviated;                   // The warning, once an array has ended in dots.
-  for (std::size_t open = text.find_first_of("[{<"), close = 0; open != std::string::npos;
-       open = text.find_first_of("[{<", close)) {
-    close = text.find_first_of("[{<]}>", open + 1);
+  for (std::size_t open = opening.find_in(text), close = 0; open != std::string::npos;
+       open = opening.find_in(text, close)) {
+    close = brackets.find_in(text, open + 1);
     const bool closed = close != std::string::npos && contains("]}>", text.substr(close, 1));
-    std::string_view inside = std::string_view(text).substr(open + 1, close - open - 1);
+    std::string_view inside = text.substr(open + 1, close - open - 1);
     const bool node_buffer = take_prefix(inside, "Buffer");
     const std::size_t dots = inside.find("..");
     const bool has_dots = dots != inside.npos && (inside.substr(dots).starts_with("...") || contains(inside, ", ..")) &&
@@ -181,13 +187,13 @@ std::optional<PasteResult> read_arrays(std::string_view pasted) {
   if (arrays.size() > 1) {
     Paste all{"byte arrays", {}};
     for (PasteResult& array : arrays) all.chunks.push_back(std::move(array.readings[0].chunks[0]));
-    arrays = {PasteResult{{all}, ""}};
+    arrays[0] = only_reading(std::move(all));
   }
   for (Paste& paste : arrays[0].readings) paste.warning = abbreviated;
   // It may as well be a part of the bytes, with a typing error.
   if (other_numbers && abbreviated.empty())
     for (Paste& paste : arrays[0].readings) paste.warning = "a short array was ignored, because it has no bytes";
-  return arrays[0];
+  return std::move(arrays[0]);
 }
 
 }  // namespace kparse::cli

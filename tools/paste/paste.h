@@ -30,7 +30,7 @@ struct PasteResult {
 ///   hex.Dump, or a table with '|' between its columns. Its lines may have any prefix, and other log lines may come
 ///   between them;
 /// - an array or string as C, Go, Java, Node.js, Python or strace print it.
-[[nodiscard]] PasteResult read_paste(std::string_view text);
+[[nodiscard]] PasteResult read_paste(std::string text);
 /// The same for a file's content, which may have a byte order mark. Content that is not text is its own bytes.
 [[nodiscard]] PasteResult read_pasted_file(std::string content);
 
@@ -50,12 +50,25 @@ struct PasteResult {
 /// Whether read_numbers() takes the text to be of its kind.
 [[nodiscard]] bool is_numbers(std::string_view text);
 /// Writes out what gdb's command print abbreviates as "<repeats 20 times>". Nothing if the result is too large.
-[[nodiscard]] std::optional<std::string> with_repeats_expanded(std::string_view text);
+/// The result is `text` itself, or in `out`, which must be empty.
+[[nodiscard]] std::optional<std::string_view> with_repeats_expanded(std::string_view text, std::string& out);
 
 /// The warning for a text of which only the start was printed.
 inline constexpr std::string_view ends_abbreviated = "the text ends in '...', so bytes are missing";
 /// The start of the warning for a dump whose first lines are missing.
 inline constexpr std::string_view starts_at_offset = "the dump starts at offset";
+
+// Unlike a braced list, these do not copy the bytes.
+[[nodiscard]] inline Paste paste_of(std::string_view form, std::string bytes) {
+  Paste paste{form, {}};
+  paste.chunks.push_back(std::move(bytes));
+  return paste;
+}
+[[nodiscard]] inline PasteResult only_reading(Paste paste) {
+  PasteResult result;
+  result.readings.push_back(std::move(paste));
+  return result;
+}
 
 [[nodiscard]] inline PasteResult paste_error(std::string why) { return {{}, std::move(why)}; }
 

@@ -28,15 +28,17 @@ bool has_distinct_offset(const DumpLine& line) noexcept {
 std::vector<DumpLine> readings_of_line(std::string_view text, std::size_t number) {
   constexpr std::size_t most = 16;
   std::vector<DumpLine> readings;
-  for (std::string_view rest = text; !rest.empty() && readings.size() < most; take_while(rest, is_hex_digit)) {
-    take_while(rest, std::not_fn(is_hex_digit));
-    std::optional<DumpLine> line = rest.starts_with("0x") ? std::nullopt : parse_dump_line(rest);
+  for (std::string_view after = text; !after.empty() && readings.size() < most;) {
+    take_while(after, std::not_fn(is_hex_digit));
+    const std::string_view rest = after;
+    std::optional<DumpLine> line = may_be_offset(take_hex_digits(after)) ? parse_dump_line(rest) : std::nullopt;
     if (!line) continue;
     line->number = number;
     line->prefix = text.substr(0, text.size() - rest.size());
     readings.push_back(std::move(*line));
     if (readings.back().has_text) break;
   }
+  if (readings.size() < 2) return readings;  // Sorting would allocate all the same.
   std::ranges::stable_sort(readings, std::greater{}, [](const DumpLine& line) {
     return std::tuple(line.has_text, has_distinct_offset(line), starts_dump(line), line.bytes.size());
   });

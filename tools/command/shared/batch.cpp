@@ -44,15 +44,9 @@ std::size_t lone_surrogate(std::string_view text) {
 
 /// Where a number is that no double holds: RapidJSON makes NaN of 2e308, and something small of 9e308. npos: nowhere.
 std::size_t huge_number(std::string_view text) {
-  bool quoted = false;
   for (std::size_t i = 0; i < text.size(); ++i) {
     const char c = text[i];
-    if (quoted) {
-      if (c == '\\') ++i;
-      quoted = c != '"';
-      continue;
-    }
-    quoted = c == '"';
+    if (c == '"') i = closing_quote(text, i);
     if (c < '0' || c > '9') continue;
     const std::size_t end = std::min(text.find_first_not_of("0123456789.eE+-", i), text.size());
     const std::string_view number = text.substr(i, end - i);

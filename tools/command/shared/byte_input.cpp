@@ -13,9 +13,15 @@ InputFile open_input(const std::string& path) {
   return path == "-" ? InputFile(stdin) : platform::open_stream(path);
 }
 
-bool read_all(std::FILE* f, std::vector<std::uint8_t>& to) {
-  std::uint8_t block[65536];
-  for (std::size_t n; (n = std::fread(block, 1, sizeof block, f)) > 0;) to.insert(to.end(), block, block + n);
+bool read_all(std::FILE* f, std::string& to) {
+  char block[65536];
+  to.append(block, std::fread(block, 1, sizeof block, f));
+  // Growing step by step would take up to twice the memory. A pipe has no position.
+  if (const long at = to.size() >= sizeof block ? std::ftell(f) : -1; at > 0 && std::fseek(f, 0, SEEK_END) == 0) {
+    to.reserve(to.size() + static_cast<std::size_t>(std::max(std::ftell(f) - at, 0L)));
+    if (std::fseek(f, at, SEEK_SET) != 0) return false;
+  }
+  while (std::feof(f) == 0 && std::ferror(f) == 0) to.append(block, std::fread(block, 1, sizeof block, f));
   return std::ferror(f) == 0;
 }
 
@@ -27,9 +33,9 @@ bool LineReader::next(std::string_view& line) {
     if (size < 0) return false;
     pending_ = {buffer_, static_cast<std::size_t>(size)};
     if (!std::exchange(started_, true)) {
-      std::vector<std::uint8_t> start(pending_.begin(), pending_.end());
+      std::string start(pending_);
       if (pending_.starts_with("\xff\xfe") || pending_.starts_with("\xfe\xff")) (void)read_all(file_, start);
-      pending_ = converted_ = text_file_to_utf8({start.begin(), start.end()});
+      pending_ = converted_ = text_file_to_utf8(std::move(start));
     }
   }
   line = pending_.substr(0, std::min(pending_.find('\n'), pending_.size()) + 1);

@@ -18,8 +18,8 @@ using InputFile = platform::InputStream;
 
 /// nullptr: errno tells why not.
 [[nodiscard]] InputFile open_input(const std::string& path);
-/// False: errno tells why not.
-[[nodiscard]] bool read_all(std::FILE*, std::vector<std::uint8_t>& to);
+/// Appends the rest of the file. False: errno tells why not.
+[[nodiscard]] bool read_all(std::FILE*, std::string& to);
 
 /// Reads a text file line by line as UTF-8. A file in UTF-16 is read whole first.
 class LineReader {

@@ -64,13 +64,17 @@ void DecodeFindings::write_member(JsonWriter& out) const {
   lint::write_findings(out, findings_);
 }
 
-std::string DecodeFindings::added_to(std::string_view object) const {
-  if (findings_.empty() || !object.ends_with('}')) return std::string(object);
+void DecodeFindings::write_line(analysis::Output& out, std::string_view object) const {
+  if (findings_.empty() || !object.ends_with('}')) {
+    out.write(object);
+    return out.write('\n');
+  }
   JsonWriter list;
   lint::write_findings(list, findings_);
   if (!list.ok()) throw_no_memory();
   object.remove_suffix(1);
-  return fmt::format(R"({}{}"findings":{}}})", object, object == "{" ? "" : ",", list.view());
+  out.write(object);
+  out.write(fmt::format("{}\"findings\":{}}}\n", object == "{" ? "" : ",", list.view()));
 }
 
 void DecodeFindings::print(Diagnostics& out, const std::string& label, bool fatal) const {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "checks/lint/engine/checker.h"
+#include "kparse/analysis/output.h"
 #include "kparse/json.h"
 #include "paste/readings.h"
 #include "process/diagnostics.h"
@@ -37,8 +38,8 @@ class DecodeFindings {
 
   /// Writes the member "findings", unless there are none.
   void write_member(JsonWriter& out) const;
-  /// The JSON object with that member added.
-  [[nodiscard]] std::string added_to(std::string_view object) const;
+  /// Writes a JSON object, or the end of one, as a line with that member added.
+  void write_line(analysis::Output& out, std::string_view object) const;
   /// `fatal`: the bytes did not decode.
   void print(Diagnostics& out, const std::string& label, bool fatal) const;
 

@@ -20,23 +20,19 @@ bool is_file(const std::string& argument) { return argument == "-" || platform::
 
 int read_file(Context& context, const std::string& name, bool binary, PasteResult& result) {
   const std::string shown = name == "-" ? "standard input" : name;
-  std::vector<std::uint8_t> bytes;
+  std::string content;
   const InputFile in = open_input(name);
-  if (!in || !read_all(in.get(), bytes)) {
+  if (!in || !read_all(in.get(), content)) {
     context.diagnostics.error(shown, platform::error_text());
     return status_input;
   }
-  std::string content(bytes.begin(), bytes.end());
+  const Bytes bytes = bytes_of(content);
   if (!binary && bytes.size() >= 24 && capture::starts_capture(bytes))
     return usage_error(context, "decode",
                        fmt::format("{} is a capture. To see its messages, run: kparse dump {}", shown, name));
-  if (binary) {
-    result = {{{"binary", {std::move(content)}}}, ""};
-  } else {
-    result = read_pasted_file(std::move(content));
-  }
-  if (result.error.empty()) return status_done;
   const std::string_view advice = capture::other_file_advice(bytes);
+  result = binary ? only_reading(paste_of("binary", std::move(content))) : read_pasted_file(std::move(content));
+  if (result.error.empty()) return status_done;
   context.diagnostics.error(shown, advice.empty() ? result.error : advice);
   return status_input;
 }
@@ -59,7 +55,7 @@ int read_argument(Context& context, const std::string& argument, bool binary, Pa
 
 int read_decode_input(Context& context, std::vector<std::string> arguments, bool binary, std::vector<Paste>& readings) {
   if (context.input) {
-    readings = {{"binary", {std::string(*context.input)}}};
+    readings = only_reading(paste_of("binary", std::string(*context.input))).readings;
     return status_done;
   }
   if (arguments.empty() || arguments == std::vector<std::string>{""}) arguments = {"-"};

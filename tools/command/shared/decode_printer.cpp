@@ -98,7 +98,7 @@ int DecodePrinter::messages(std::vector<Paste> pastes, const MessageHints& hints
   if (!reading.doubt.empty()) return usage_error(context_, "decode", reading.doubt);
   if (const auto request = with_broken_header(bytes_of(joined[best]), hints)) {
     findings_.check(*request);
-    if (!annotate_) context_.out.print("{}\n", findings_.added_to("{}"));
+    if (!annotate_) findings_.write_line(context_.out, "{}");
     findings_.print(context_.diagnostics, "", true);
     return status_findings;
   }
@@ -181,12 +181,12 @@ int DecodePrinter::print(const FoundMessage& found, bool with_name, const std::s
     viewed.request_secrets = decoder_.expected_secrets();
     view_.message(viewed);
   } else if (with_name && json.size() > 0) {
-    const std::string object =
-        fmt::format(R"({{"message":"{}","version":{},{}{}{})", job.name, job.version,
-                    found.header ? "" : "\"body\":", json.view().substr(found.header ? 1 : 0), found.header ? "" : "}");
-    context_.out.print("{}\n", findings_.added_to(object));
+    context_.out.print(R"({{"message":"{}","version":{},{})", job.name, job.version, found.header ? "" : "\"body\":");
+    if (!found.header) context_.out.write(json.view());
+    findings_.write_line(context_.out, found.header ? json.view().substr(1) : "}");
   } else if (json.size() > 0) {
-    context_.out.print("{}\n", json.view());
+    context_.out.write(json.view());
+    context_.out.write('\n');
   }
   const bool failed = decoder_.failed() || (found.size && *found.size != found.bytes.size());
   report_problems(label, found.size ? 4 : 0, failed);
@@ -197,7 +197,8 @@ int DecodePrinter::data(const DecodeJob& job, const std::vector<Paste>& pastes) 
   JsonWriter json;
   std::string bytes;
   const auto run = [&](const Paste& paste) {
-    bytes = fmt::format("{}", fmt::join(paste.chunks, ""));
+    bytes.clear();
+    for (const std::string& chunk : paste.chunks) bytes += chunk;
     json.clear();
     return decoder_.run(job, bytes_of(bytes), json);
   };
@@ -260,7 +261,7 @@ int DecodePrinter::print(const DecodeJob& job, Bytes bytes, const JsonWriter& js
   } else if (annotate_) {
     view_.record_batches(bytes, decoder_.topic());
   } else if (json.size() > 0) {
-    context_.out.print("{}\n", findings_.added_to(json.view()));
+    findings_.write_line(context_.out, json.view());
   }
   report_problems(job.name, 0, decoder_.failed());
   return decoder_.failed() ? status_findings : status_done;

@@ -80,12 +80,12 @@ class Encode final : public Command {
   }
 
   int one(Context& context, JobEncoder& encoder) {
-    std::vector<std::uint8_t> text;
+    std::string text;
     const bool given = input_.find_first_not_of(" \t\n") != std::string::npos &&
                        input_[input_.find_first_not_of(" \t\n")] == '{' && !platform::exists(input_);
     if (context.input) input_ = *context.input;
     if (given || context.input) {
-      text.assign(input_.begin(), input_.end());
+      text = input_;
       input_ = job_.name.empty() ? "JSON" : job_.name;
     } else {
       if (input_.empty()) input_ = "-";
@@ -93,7 +93,7 @@ class Encode final : public Command {
       if (!in || !read_all(in.get(), text)) return unreadable(context);
       if (input_ == "-") input_ = "standard input";
     }
-    const std::string json = text_file_to_utf8({text.begin(), text.end()});
+    const std::string json = text_file_to_utf8(std::move(text));
     const std::vector<std::string_view> messages =
         names_message() ? std::vector<std::string_view>{json} : split_json_values(json);
     if (messages.empty()) return usage_error(context, "encode", missing_option());
@@ -153,11 +153,8 @@ class Encode final : public Command {
 
   void write(Context& context, Bytes bytes) const {
     if (raw_) return context.out.write(kparse::text(bytes));
-    std::string hex;
-    hex.reserve(bytes.size() * 2 + 1);
-    for (const std::uint8_t b : bytes) hex += fmt::format("{:02x}", b);
-    hex += '\n';
-    context.out.write(hex);
+    context.out.write(to_hex(bytes));
+    context.out.write('\n');
   }
 
   EncodeJob job_;

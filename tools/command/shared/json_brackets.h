@@ -8,20 +8,26 @@
 
 namespace kparse::cli {
 
+/// The position of the quote that ends the string which starts at `open`, or the size of the text.
+[[nodiscard]] inline std::size_t closing_quote(std::string_view text, std::size_t open) noexcept {
+  for (std::size_t at = open; (at = text.find('"', at + 1)) != text.npos;) {
+    const std::size_t backslashes = at - 1 - text.find_last_not_of('\\', at - 1);
+    if (backslashes % 2 == 0) return at;
+  }
+  return text.size();
+}
+
 /// Calls `visit` with the position of each bracket or brace outside strings, and the depth after it.
 template <class Visit>
 void for_each_bracket(std::string_view text, Visit visit) {
   int depth = 0;
-  bool quoted = false;
   for (std::size_t i = 0; i < text.size(); ++i) {
     const char c = text[i];
-    if (quoted && c == '\\') {
-      ++i;
-    } else if (c == '"') {
-      quoted = !quoted;
-    } else if (!quoted && (c == '[' || c == '{')) {
+    if (c == '"') {
+      i = closing_quote(text, i);
+    } else if (c == '[' || c == '{') {
       visit(i, ++depth);
-    } else if (!quoted && (c == ']' || c == '}')) {
+    } else if (c == ']' || c == '}') {
       visit(i, --depth);
     }
   }

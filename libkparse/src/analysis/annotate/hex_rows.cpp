@@ -2,6 +2,8 @@
 #include "analysis/annotate/hex_rows.h"
 
 #include <algorithm>
+#include <array>
+#include <bit>
 #include <vector>
 
 #include <fmt/format.h>
@@ -17,25 +19,33 @@ namespace {
 constexpr std::size_t bytes_per_row = 8;
 constexpr std::size_t label_column = 6 + 3 * bytes_per_row + 1;
 
-std::size_t column_at(std::size_t depth) noexcept { return label_column + std::min<std::size_t>(2 * depth, 20); }
+constexpr std::size_t column_at(std::size_t depth) noexcept {
+  return label_column + std::min<std::size_t>(2 * depth, 20);
+}
 
 }  // namespace
 
 HexRows::HexRows(Output& out, Painter paint, std::size_t width)
     : out_(out), paint_(paint), width_(width == 0 ? SIZE_MAX / 2 : std::max<std::size_t>(width, 70)) {}
 
-std::string HexRows::offset_text(std::size_t ahead) const {
+char* HexRows::put_offset(char* to, std::size_t ahead) const noexcept {
   const std::size_t offset = position.offset + ahead;
-  return position.decompressed ? fmt::format("+{:04x}", offset) : fmt::format("{:04x} ", offset);
+  if (position.decompressed) *to++ = '+';
+  for (int digit = std::max(4, (static_cast<int>(std::bit_width(offset)) + 3) / 4); digit-- > 0;)
+    *to++ = hex_digit(static_cast<unsigned>(offset >> 4 * digit) & 15U);
+  if (!position.decompressed) *to++ = ' ';
+  return to;
 }
 
-void HexRows::line(std::string start, std::size_t column, std::string_view label) {
-  if (!label.empty()) {
-    start.resize(std::max(column, start.size() + 1), ' ');
-    start += label;
-  }
-  start += '\n';
+void HexRows::line(std::string_view start, std::size_t column, std::string_view label) {
+  constexpr std::string_view blanks = "                                                        ";
+  static_assert(blanks.size() >= column_at(SIZE_MAX / 2) + 2);
   out_.write(start);
+  if (!label.empty()) {
+    out_.write(blanks.substr(0, std::max(column, start.size() + 1) - start.size()));
+    out_.write(label);
+  }
+  out_.write('\n');
 }
 
 void HexRows::row(Bytes bytes, std::size_t depth, std::string_view label, std::size_t visible) {
@@ -46,32 +56,46 @@ void HexRows::row(Bytes bytes, std::size_t depth, std::string_view label, std::s
 void HexRows::write(Bytes bytes, std::size_t depth, std::string_view label, std::size_t visible, std::size_t limit) {
   const std::size_t column = column_at(depth);
   const std::size_t room = width_ - column - 2;
-  const std::vector<std::string> labels =
-      label.size() <= room ? std::vector{std::string(label)} : reflow(label, room, room - 2);
+  const std::vector<std::string> wrapped =
+      label.size() <= room ? std::vector<std::string>() : reflow(label, room, room - 2);
+  const std::size_t labels = label.size() <= room ? 1 : wrapped.size();
   const std::size_t needed = (bytes.size() + bytes_per_row - 1) / bytes_per_row;
   const std::size_t rows = std::min(needed, limit / bytes_per_row);
-  for (std::size_t i = 0; i < std::max(rows, labels.size()); ++i) {
+  for (std::size_t i = 0; i < std::max(rows, labels); ++i) {
     const std::size_t from = i * bytes_per_row;
-    std::string start = i < rows ? offset_text(from) : "";
+    std::array<char, 64> start{};
+    char* end = i < rows ? put_offset(start.data(), from) : start.data();
     if (i + 1 == rows && rows < needed) {
-      start += fmt::format(" ... {} more bytes", bytes.size() - from);
+      end = fmt::format_to(end, " ... {} more bytes", bytes.size() - from);
     } else if (i < rows) {
-      for (std::size_t at = from; at < std::min(bytes.size(), from + bytes_per_row); ++at)
-        start += at < visible ? std::string{' ', hex_digit(bytes[at] >> 4U), hex_digit(bytes[at] & 15U)} : " **";
+      for (std::size_t at = from; at < std::min(bytes.size(), from + bytes_per_row); ++at) {
+        *end++ = ' ';
+        end = at < visible ? write_hex(bytes.subspan(at, 1), end) : std::fill_n(end, 2, '*');
+      }
     }
-    line(std::move(start), column + (i > 0 ? 2 : 0), i < labels.size() ? std::string_view(labels[i]) : "");
+    line({start.data(), end}, column + (i > 0 ? 2 : 0), i >= labels ? "" : wrapped.empty() ? label : wrapped[i]);
   }
   position.offset += bytes.size();
 }
 
+void HexRows::set_label(std::string_view name, std::string_view value) {
+  label_ = name;
+  paint_.apply(Style::cyan, label_);
+  label_.append(" = ").append(value);
+}
+
 void HexRows::field(Bytes bytes, std::size_t depth, std::string_view name, std::string_view value,
                     std::size_t visible) {
-  row(bytes, depth, fmt::format("{} = {}", paint_(Style::cyan, name), value), visible);
+  set_label(name, value);
+  row(bytes, depth, label_, visible);
 }
 
 void HexRows::encoded(Bytes bytes, std::size_t depth, std::string_view name, std::string_view value,
                       std::string_view encoding) {
-  field(bytes, depth, name, fmt::format("{} {}", value, paint_(Style::dim, fmt::format("({})", encoding))));
+  set_label(name, value);
+  std::string remark = "(";
+  paint_.apply(Style::dim, remark.append(encoding).append(")"));
+  row(bytes, depth, label_.append(" ").append(remark));
 }
 
 void HexRows::raw(Bytes bytes, std::size_t depth, std::string_view label, bool may_be_secret) {
@@ -87,7 +111,9 @@ void HexRows::unread(Bytes bytes, std::size_t depth, std::string_view label, boo
 
 void HexRows::omit(Bytes bytes, std::size_t depth, std::string_view label) {
   if (bytes.empty()) return;
-  line(fmt::format("{} ... {}", offset_text(0), plural(bytes.size(), "byte")), column_at(depth), label);
+  std::array<char, 20> digits{};
+  const std::string_view offset(digits.data(), put_offset(digits.data(), 0));
+  line(fmt::format("{} ... {}", offset, plural(bytes.size(), "byte")), column_at(depth), label);
   position.offset += bytes.size();
 }
 
@@ -101,8 +127,9 @@ void HexRows::failure(std::string_view what) {
 
 std::string quoted_start(Bytes value) {
   constexpr std::size_t longest = 200;
-  return fmt::format("\"{}\"{}", with_short_escapes(text(value.first(std::min(value.size(), longest)))),
-                     value.size() > longest ? "…" : "");
+  std::string quoted = with_short_escapes(text(value.first(std::min(value.size(), longest))));
+  quoted.insert(0, 1, '"').append(value.size() > longest ? "\"…" : "\"");
+  return quoted;
 }
 
 std::string null_or_invalid(std::int64_t length) {

@@ -55,12 +55,16 @@ class HexRows {
 
  private:
   void write(Bytes bytes, std::size_t depth, std::string_view label, std::size_t visible, std::size_t limit);
-  void line(std::string start, std::size_t column, std::string_view label);
-  [[nodiscard]] std::string offset_text(std::size_t ahead) const;
+  void line(std::string_view start, std::size_t column, std::string_view label);
+  /// Writes at most 17 bytes, and returns their end.
+  char* put_offset(char* to, std::size_t ahead) const noexcept;
+  /// Begins label_ with "NAME = VALUE".
+  void set_label(std::string_view name, std::string_view value);
 
   Output& out_;
   Painter paint_;
   std::size_t width_;
+  std::string label_;  ///< Keeps its memory for the next field.
 };
 
 /// The start of `value` in quotes, with escapes for what is not printable.

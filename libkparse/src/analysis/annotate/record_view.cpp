@@ -303,7 +303,7 @@ void RecordView::varint_field(const EntryField& f, std::size_t depth, bool hide_
   if (!f.is_data) return rows_.encoded(number, depth, f.name, std::to_string(f.number), zigzag_varint);
   if (is_invalid_name(f)) return rows_.field(number, depth, f.name, fmt::format("invalid length {}", f.number));
   if (f.number < 0) return rows_.field(number, depth, f.name, null_or_invalid(f.number));
-  rows_.encoded(number, depth, fmt::format("{} length", f.name), std::to_string(f.number), zigzag_varint);
+  rows_.encoded(number, depth, std::string(f.name).append(" length"), std::to_string(f.number), zigzag_varint);
   data(f, depth, hide_data);
 }
 
