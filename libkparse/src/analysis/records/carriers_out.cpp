@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/records/carriers_out.h"
 
-#include <map>
 #include <utility>
 #include <vector>
 
+#include <absl/container/flat_hash_map.h>
 #include <fmt/format.h>
 
 #include "analysis/render/short_escapes.h"
@@ -55,6 +55,31 @@ class AllocatingFields : public CarrierFields {
   bool out_of_memory_ = false;
 };
 
+struct NamedField {
+  std::string name, text = {};
+  std::size_t count = 0;
+};
+
+/// Fields in the order in which their names came first.
+class NamedFields {
+ public:
+  NamedField& operator[](std::string_view name) {
+    // Most carriers have a few fields, for which an index costs more than it saves.
+    constexpr std::size_t few = 8;
+    for (std::size_t i = 0; i < std::min(all_.size(), few); ++i)
+      if (all_[i].name == name) return all_[i];
+    if (all_.empty()) all_.reserve(few);
+    const std::size_t at = all_.size() < few ? all_.size() : later_.try_emplace(std::string(name), all_.size()).first->second;
+    if (at == all_.size()) all_.push_back({std::string(name)});
+    return all_[at];
+  }
+  [[nodiscard]] const std::vector<NamedField>& all() const noexcept { return all_; }
+
+ private:
+  std::vector<NamedField> all_;
+  absl::flat_hash_map<std::string, std::size_t> later_;
+};
+
 /// Keeps fields as JSON, those of one name together.
 class JsonFields final : public AllocatingFields {
  public:
@@ -92,18 +117,14 @@ class JsonFields final : public AllocatingFields {
     keep(name);
   }
 
-  [[nodiscard]] bool empty() const noexcept { return fields_.empty(); }
+  [[nodiscard]] bool empty() const noexcept { return fields_.all().empty(); }
   void write(JsonWriter& w) const {
     w.begin_object();
-    for (const auto& [name, values] : fields_) {
-      w.escaped_key(name);
-      if (values.size() == 1) {
-        w.raw(values.front());
-        continue;
-      }
-      w.begin_array();
-      for (const std::string& v : values) w.raw(v);
-      w.end_array();
+    for (const NamedField& field : fields_.all()) {
+      w.escaped_key(field.name);
+      if (field.count > 1) w.begin_array();
+      w.raw(field.text);
+      if (field.count > 1) w.end_array();
     }
     w.end_object();
   }
@@ -114,18 +135,14 @@ class JsonFields final : public AllocatingFields {
   }
   void keep(std::string_view name) {
     if (!value_.ok()) throw_no_memory();
-    for (auto& [known, values] : fields_) {
-      if (known == name) {
-        values.emplace_back(value_.view());
-        return;
-      }
-    }
-    fields_.emplace_back(name, std::vector<std::string>{std::string(value_.view())});
+    NamedField& field = fields_[name];
+    if (field.count++ > 0) field.text += ',';
+    field.text += value_.view();
   }
 
   BytesAs bytes_;
   JsonWriter value_;
-  std::vector<std::pair<std::string, std::vector<std::string>>> fields_;
+  NamedFields fields_;
 };
 
 /// The last value of each name, for people.
@@ -133,29 +150,25 @@ class TextFields final : public AllocatingFields {
  public:
   explicit TextFields(std::size_t width) : width_(width) {}
   void text(std::string_view name, std::string_view v) noexcept override {
-    attempt([&] { value_of(name) = cut_text(v, width_); });
+    attempt([&] { fields_[name].text = cut_text(v, width_); });
   }
   void integer(std::string_view name, std::int64_t v) noexcept override {
-    attempt([&] { value_of(name) = fmt::to_string(v); });
+    attempt([&] { fields_[name].text = fmt::to_string(v); });
   }
   void bytes(std::string_view name, Bytes v) noexcept override {
-    attempt([&] { value_of(name) = fmt::format("{} bytes", v.size()); });
+    attempt([&] { fields_[name].text = fmt::format("{} bytes", v.size()); });
   }
 
   void append_to(std::string& out) const {
-    for (const auto* field : in_order_) out += fmt::format(" {}={}", printable(field->first), field->second);
+    for (const NamedField& field : fields_.all()) {
+      append_printable(out += ' ', field.name);
+      (out += '=') += field.text;
+    }
   }
 
  private:
-  std::string& value_of(std::string_view name) {
-    const auto [field, is_new] = values_.try_emplace(std::string(name));
-    if (is_new) in_order_.push_back(&*field);
-    return field->second;
-  }
-
   std::size_t width_;
-  std::map<std::string, std::string> values_;
-  std::vector<const std::pair<const std::string, std::string>*> in_order_;
+  NamedFields fields_;
 };
 
 // JSON (records, carrier): These are the header conventions that `--recognise` found. Typed headers have the `kind`
@@ -203,7 +216,9 @@ void write_carriers(JsonWriter& w, const Record& r, BytesAs bytes, const RecordE
 std::string carriers_text(const Record& r, std::size_t width, const RecordExtras& extras) {
   std::string out;
   for (const CarrierSeen& f : recognise(r)) {
-    out += (out.empty() ? "" : ", ") + std::string(name_of(f.carrier));
+    if (!out.empty()) out += ", ";
+    out.reserve(200);
+    out += name_of(f.carrier);
     TextFields fields(width);
     fields.collect(f, r, extras.show_secrets);
     fields.append_to(out);

@@ -131,7 +131,7 @@ void RecordText::record(const Batch& b, const Record& r, const RecordCopy& copy)
   add_headers(b, r);
   if (extras_.recognise && !internal_.internal()) {
     if (const std::string found = carriers_text(r, limit(value_width), extras_); !found.empty())
-      line_.add_words(fmt::format("[{}]", found), Style::plain);
+      line_.add_words(item_.assign("[").append(found).append("]"), Style::plain);
   }
   for (const auto& [name, decoded] : {std::pair("key", &decoded_key), std::pair("value", &decoded_value)})
     if (decoded->problem != ValueProblem::none)

@@ -3,6 +3,7 @@
 #include "kparse/carriers.h"
 
 #include <algorithm>
+#include <bit>
 
 #include "protocol/headers/marks.h"
 #include "base/support/ascii.h"
@@ -140,6 +141,16 @@ bool fits_pattern(std::string_view name, std::string_view pattern) noexcept {
   return true;
 }
 
+std::uint64_t conventions_by_first_letter(std::string_view name) noexcept {
+  static constexpr auto by_letter = [] {
+    std::array<std::uint64_t, 32> patterns{};
+    for (std::size_t i = 0; i < std::size(header_names); ++i)
+      patterns[header_names[i].pattern[0] & 31] |= std::uint64_t{1} << i;
+    return patterns;
+  }();
+  return name.empty() ? 0 : by_letter[name[0] & 31];
+}
+
 std::string_view name_of(Confidence c) noexcept {
   static constexpr std::array<std::string_view, 3> all{"certain", "likely", "weak"};
   return all[static_cast<std::size_t>(c)];
@@ -158,9 +169,9 @@ std::string_view name_of(Carrier c) noexcept { return info_of(c).name; }
 std::span<const HeaderConvention> header_conventions() noexcept { return header_names; }
 
 const HeaderConvention* find_header_convention(std::string_view name) noexcept {
-  const auto* const found = std::find_if(std::begin(header_names), std::end(header_names),
-                                         [name](const auto& c) { return fits_pattern(name, c.pattern); });
-  return found == std::end(header_names) ? nullptr : found;
+  for (std::uint64_t left = conventions_by_first_letter(name); left != 0; left &= left - 1)
+    if (const HeaderConvention& c = header_names[std::countr_zero(left)]; fits_pattern(name, c.pattern)) return &c;
+  return nullptr;
 }
 
 std::uint64_t carriers_marked(std::uint64_t marks) noexcept {

@@ -16,6 +16,9 @@ namespace kparse {
 /// Whatever the letters' case; a trailing * of the pattern stands for anything.
 [[nodiscard]] bool fits_pattern(std::string_view name, std::string_view pattern) noexcept;
 
+/// The positions in header_conventions() that a name may fit, as bits. Its first letter rules out nearly all.
+[[nodiscard]] std::uint64_t conventions_by_first_letter(std::string_view name) noexcept;
+
 namespace mark {
 /// Each header name of these suffices for its carrier.
 inline constexpr std::uint64_t traceparent = bit_of(Carrier::traceparent), b3 = bit_of(Carrier::b3),

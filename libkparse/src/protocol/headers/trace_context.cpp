@@ -191,14 +191,13 @@ std::optional<TraceId> datadog_trace_id(const Record& record) noexcept {
 int trace_header(std::string_view name) noexcept {
   const auto all = header_conventions();
   if (same_text(name, all[0].pattern)) return 0;
-  // Lint asks for every header of every record, and the first letter rules out nearly all patterns.
-  static const auto by_letter = [&] {
-    std::array<std::uint64_t, 32> patterns{};
+  static const std::uint64_t tracing = [&] {
+    std::uint64_t patterns = 0;
     for (std::size_t i = 0; i < all.size(); ++i)
-      if ((bit_of(all[i].carrier) & tracing_marks) != 0) patterns[all[i].pattern[0] & 31] |= std::uint64_t{1} << i;
+      if ((bit_of(all[i].carrier) & tracing_marks) != 0) patterns |= std::uint64_t{1} << i;
     return patterns;
   }();
-  for (std::uint64_t left = name.empty() ? 0 : by_letter[name[0] & 31]; left != 0; left ^= std::bit_floor(left))
+  for (std::uint64_t left = conventions_by_first_letter(name) & tracing; left != 0; left ^= std::bit_floor(left))
     if (const int i = 63 - std::countl_zero(left); fits_pattern(name, all[i].pattern)) return i;
   return -1;
 }
