@@ -1,7 +1,18 @@
 // SPDX-License-Identifier: MIT
+#include "base/support/computed_once.h"
 #include "kparse/decode.h"
 
 namespace kparse {
+namespace {
+
+std::vector<std::vector<NodeId>> nodes_by_mark() {
+  std::vector<std::vector<NodeId>> nodes(std::size_t{1} << 8 * sizeof(Mark));
+  for (std::size_t n = 0; n < fields().size(); ++n)
+    nodes[static_cast<std::size_t>(fields()[n].mark)].push_back(static_cast<NodeId>(n));
+  return nodes;
+}
+
+}  // namespace
 
 Interest Interest::everything() {
   Interest i;
@@ -18,8 +29,7 @@ void Interest::add(NodeId n) {
 }
 
 void Interest::add(Mark mark) {
-  for (std::size_t n = 0; n < fields().size(); ++n)
-    if (fields()[n].mark == mark) add(static_cast<NodeId>(n));
+  for (const NodeId n : computed_once<nodes_by_mark>()[static_cast<std::size_t>(mark)]) add(n);
 }
 
 }  // namespace kparse

@@ -1,7 +1,19 @@
 // SPDX-License-Identifier: MIT
 #include "protocol/decode/read_fields.h"
 
+#include "base/support/computed_once.h"
+
 namespace kparse {
+namespace {
+
+Interest fields_of_records() {
+  Interest interest = Interest::nothing();
+  for (std::size_t node = 0; node < fields().size(); ++node)
+    if (fields()[node].type == Type::records) interest.add(static_cast<NodeId>(node));
+  return interest;
+}
+
+}  // namespace
 
 Interest interest_in(std::initializer_list<NodeId> nodes, std::initializer_list<Mark> marks) {
   Interest interest = Interest::nothing();
@@ -10,12 +22,7 @@ Interest interest_in(std::initializer_list<NodeId> nodes, std::initializer_list<
   return interest;
 }
 
-Interest interest_in_records() {
-  Interest interest = Interest::nothing();
-  for (std::size_t node = 0; node < fields().size(); ++node)
-    if (fields()[node].type == Type::records) interest.add(static_cast<NodeId>(node));
-  return interest;
-}
+Interest interest_in_records() { return computed_once<fields_of_records>(); }
 
 Error read_fields(const Program& program, Bytes body, const std::function<void(const FieldValue&)>& use) {
   struct Values : Sink {

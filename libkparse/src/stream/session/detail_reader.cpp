@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "stream/session/detail_reader.h"
 
+#include "base/support/computed_once.h"
 #include "kparse/api_key.h"
 #include "stream/session/cluster_sink.h"
 #include "stream/session/detail_walk.h"
@@ -8,9 +9,9 @@
 namespace kparse {
 namespace {
 
-Interest detail_interest(const std::vector<Part>& parts) {
+Interest detail_interest() {
   Interest i = Interest::nothing();
-  add_interest(parts, i);
+  add_interest(computed_once<make_parts>(), i);
   add_fetch_interest(i);
   add_share_interest(i);
   add_cluster_interest(i);
@@ -20,8 +21,8 @@ Interest detail_interest(const std::vector<Part>& parts) {
 }  // namespace
 
 DetailPrograms::DetailPrograms()
-    : parts(make_parts()),
-      programs(detail_interest(parts)) {}
+    : parts(computed_once<make_parts>()),
+      programs(computed_once<detail_interest>()) {}
 
 std::uint64_t DetailPrograms::left_out() const noexcept {
   return asked_group.left_out() + answered_group.left_out() + asked_rows.left_out() + answered_rows.left_out() +

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "base/support/computed_once.h"
 #include "protocol/decode/fit.h"
 #include "protocol/decode/misread.h"
 #include "protocol/decode/reliable_part.h"
@@ -76,8 +77,10 @@ std::string_view name_of(Via v) noexcept {
 }
 
 struct InterpreterPrograms::Impl {
-  std::vector<Role> roles = make_roles();
-  ProgramSet programs{interest_in(roles)};
+  static Interest fields_with_roles() { return interest_in(computed_once<make_roles>()); }
+
+  const std::vector<Role>& roles = computed_once<make_roles>();
+  ProgramSet programs{computed_once<fields_with_roles>()};
   ProgramSet skipping{Interest::nothing()};
   MetadataTopics metadata;
   std::unique_ptr<DetailPrograms> details;   ///< made when the first observer wants any

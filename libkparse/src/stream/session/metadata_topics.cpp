@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "stream/session/metadata_topics.h"
 
+#include "base/support/computed_once.h"
 #include "kparse/record_walk.h"
 #include "kparse/varint.h"
 
@@ -79,7 +80,7 @@ Interest pairing_fields() {
 
 }  // namespace
 
-MetadataTopics::MetadataTopics() : programs_(pairing_fields()) {}
+MetadataTopics::MetadataTopics() : programs_(computed_once<pairing_fields>()) {}
 
 std::string_view MetadataTopics::area_of(std::string_view topic) noexcept {
   if (topic == "__cluster_metadata") return "metadata";

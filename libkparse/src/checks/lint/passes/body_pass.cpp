@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "checks/lint/passes/body_pass.h"
 
+#include "base/support/computed_once.h"
 #include "base/wire/text.h"
 #include "kparse/walker.h"
 
@@ -75,7 +76,7 @@ Interest of_any_length() {
 
 }  // namespace
 
-BodyPass::BodyPass(const BodyRules& rules) : rules_(rules), programs_(of_any_length()) {}
+BodyPass::BodyPass(const BodyRules& rules) : rules_(rules), programs_(computed_once<of_any_length>()) {}
 
 // Names of topics are all that can be written wrongly in a routine body.
 bool BodyPass::is_clean(std::span<const PartitionData> partitions) noexcept {
