@@ -134,10 +134,11 @@ class ExtractCommand final : public Command {
   /// In generated TCP segments. Without a selection, all messages are copied.
   int copy_messages(Context& context, const Selection* selection, const RunStats& input) {
     FrameRedactor redactor(how(), limits_of(context.options, false));
-    MemoryFile copy(max_checked);
+    std::optional<MemoryFile> copy;
+    if (context.out.name_for_reading().empty()) copy.emplace(max_checked);
     capture::PcapngWriter blocks([&](std::string_view block) {
       context.out.write(block);
-      copy.write(block);
+      if (copy) copy->write(block);
     });
     write_section(blocks, input, true);
     blocks.interface(capture::raw_ip, 0);
@@ -156,7 +157,8 @@ class ExtractCommand final : public Command {
     if (const auto n = redactor.records().recompressed(); n > 0)
       context.diagnostics.detail("", fmt::format("{} batches were recompressed, which changed their length", human_count(n)));
     report_filler(context, redactor);
-    if (copy.whole()) return check(context, copier.messages(), copy.name(), {});
+    if (!copy) return check_output(context, copier.messages(), {});
+    if (copy->whole()) return check(context, copier.messages(), copy->name(), {});
     context.diagnostics.warning("", "the result is too large to be checked");
     return status_done;
   }
@@ -195,10 +197,11 @@ class ExtractCommand final : public Command {
   }
 
   int write_whole(Context& context, const CopyJob& job, const CopyPlan& plan, const RunStats& input, const MessageTally& messages) {
-    TemporaryFile copy;
+    std::optional<TemporaryFile> copy;
+    if (context.out.name_for_reading().empty()) copy.emplace();
     capture::PcapngWriter blocks([&](std::string_view block) {
       context.out.write(block);
-      copy.append({reinterpret_cast<const std::uint8_t*>(block.data()), block.size()});
+      if (copy) copy->append({reinterpret_cast<const std::uint8_t*>(block.data()), block.size()});
     });
     write_section(blocks, input, false);
     const CopiedPackets packets = copy_packets(job, plan, blocks);
@@ -211,9 +214,10 @@ class ExtractCommand final : public Command {
     written_ = true;
     context.diagnostics.detail("", fmt::format("copied {} of {}, and left out {}", plural(packets.written, "packet", "packets"),
                                                plural(plan.connections, "connection", "connections"), plural(packets.left_out, "other packet", "other packets")));
-    const std::string name = copy.flush();
-    if (copy.error().empty()) return check(context, messages, name, job.options);
-    context.diagnostics.warning("", "the result was not checked: " + copy.error());
+    if (!copy) return check_output(context, messages, job.options);
+    const std::string name = copy->flush();
+    if (copy->error().empty()) return check(context, messages, name, job.options);
+    context.diagnostics.warning("", "the result was not checked: " + copy->error());
     return status_done;
   }
 
@@ -250,6 +254,12 @@ class ExtractCommand final : public Command {
       context.diagnostics.detail("", fmt::format("{} compressed batches have marked filler in place of their records", human_count(n)));
     if (const auto n = records.closed(); n > 0)
       context.diagnostics.warning("", fmt::format("{} batches could not be decoded, and were overwritten with filler bytes", human_count(n)));
+  }
+
+  static int check_output(Context& context, const MessageTally& written, const PipelineOptions& like) {
+    context.out.flush();
+    if (!context.out.wanted()) return status_done;  // The error has been printed, and commit() will fail.
+    return check(context, written, context.out.name_for_reading(), like);
   }
 
   /// Reads the result, with the ports of `like`, and compares its messages with those that were written.

@@ -79,6 +79,8 @@ void FileOutput::set_readers(platform::Readers readers) {
   }
 }
 
+std::string FileOutput::name_for_reading() const { return temporary_.empty() ? "" : platform::descriptor_name(fd_); }
+
 bool FileOutput::is_empty() {
   flush();
   return !has_text_;

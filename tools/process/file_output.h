@@ -58,6 +58,8 @@ class FileOutput final : public Output, public PendingResult {
   [[nodiscard]] bool is_paged() const noexcept { return pager_fd_ >= 0; }
   /// The descriptor of a file that did not exist before, or -1.
   [[nodiscard]] int new_file() const noexcept { return is_new_ ? fd_ : -1; }
+  /// A name by which this process can read what has been flushed, until commit(). "" for a pipe, a device or a descriptor.
+  [[nodiscard]] std::string name_for_reading() const;
 
   [[nodiscard]] bool can_be_withheld() const noexcept override { return state_ == State::open && is_regular_; }
   [[nodiscard]] bool would_replace() const noexcept override { return would_replace_; }

@@ -29,7 +29,7 @@ void PacketWriter::write(const OpenedConnection& c, bool from_client, std::uint8
   Side& own = from_client ? sides.client : sides.server;
   const Side& other = from_client ? sides.server : sides.client;
   sides.newest_ns = std::max(sides.newest_ns, time_ns);
-  Packet& packet = sorted_.emplace(sides.newest_ns, Packet{time_ns, {}})->second;
+  Packet& packet = sorted_.emplace_hint(sorted_.end(), sides.newest_ns, Packet{time_ns, {}})->second;
   capture::build_packet({.source = from_client ? c.client : c.server,
                          .destination = from_client ? c.server : c.client,
                          .seq = own.next,

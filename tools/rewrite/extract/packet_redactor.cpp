@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Sources: RFC 791, 8200, 9293 and 1071; https://www.tcpdump.org/linktypes.html.
+// Sources: RFC 791, 8200 and 9293; https://www.tcpdump.org/linktypes.html.
 #include "rewrite/extract/packet_redactor.h"
 
 #include <algorithm>
@@ -12,6 +12,7 @@
 namespace kparse::cli {
 namespace {
 
+using capture::internet_checksum;
 using Buffer = std::vector<std::uint8_t>;
 constexpr std::uint16_t link_ethernet = 1, link_cooked = 113, link_cooked2 = 276;
 constexpr std::size_t tcp_fixed_size = 20;
@@ -19,15 +20,6 @@ constexpr std::size_t tcp_fixed_size = 20;
 void set16(std::uint8_t* at, std::size_t value) {
   at[0] = static_cast<std::uint8_t>(value >> 8);
   at[1] = static_cast<std::uint8_t>(value);
-}
-
-std::uint16_t internet_checksum(std::uint64_t sum, std::initializer_list<Bytes> parts) {
-  for (const Bytes part : parts) {
-    for (std::size_t i = 0; i + 1 < part.size(); i += 2) sum += load_be<std::uint16_t>(&part[i]);
-    if (part.size() % 2 != 0) sum += std::uint64_t{part.back()} << 8;
-  }
-  while (sum >> 16 != 0) sum = (sum & 0xffff) + (sum >> 16);
-  return static_cast<std::uint16_t>(~sum);
 }
 
 const std::uint8_t* tcp_header_of(const capture::Segment& s) { return s.options.data() - tcp_fixed_size; }

@@ -2,15 +2,16 @@
 // Which frames are asked for, and which others their decoding needs.
 #pragma once
 
-#include <compare>
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
+#include "base/support/hash_table.h"
 #include "process/library.h"
 #include "kparse/cluster.h"
 #include "kparse/events.h"
@@ -25,7 +26,11 @@ struct FrameKey {
   std::uint64_t conversation = 0;
   Side from = Side::client;
   std::uint64_t offset = 0;
-  auto operator<=>(const FrameKey&) const = default;
+  bool operator==(const FrameKey&) const = default;
+  template <class Hash>
+  friend Hash AbslHashValue(Hash hash, const FrameKey& k) {
+    return Hash::combine(std::move(hash), k.conversation, k.from, k.offset);
+  }
 };
 [[nodiscard]] inline FrameKey key_of(const ConversationInfo& c, const Frame& f) noexcept {
   return {c.number, f.from, f.offset};
@@ -77,12 +82,14 @@ class Selection final : public Observer {
   [[nodiscard]] bool touched(const ConversationInfo&, const Frame&) const;
   void begin(const ConversationInfo&, const Frame&);
   void mention(const std::uint8_t* id);
-  void add(const std::vector<FrameKey>& keys) { frames_.insert(keys.begin(), keys.end()); }
+  void add(const std::vector<FrameKey>& keys) {
+    for (const FrameKey& key : keys) frames_.insert(key);
+  }
   void end(Talk&, const Api*);
 
   std::vector<AskedPacket> packets_;
   bool names_of_ids_;
-  std::set<FrameKey> frames_;
+  capture::HashSet<FrameKey> frames_;
   std::size_t asked_frames_ = 0;
   std::set<std::string> others_;
   std::map<std::uint64_t, Talk> talks_;

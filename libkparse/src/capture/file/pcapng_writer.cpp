@@ -7,7 +7,9 @@ namespace kparse::capture {
 namespace {
 
 void put(std::string& to, std::uint32_t v, int bytes, bool big) {
-  for (int i = 0; i < bytes; ++i) to += static_cast<char>(v >> 8 * (big ? bytes - 1 - i : i));
+  char digits[sizeof v];
+  for (int i = 0; i < bytes; ++i) digits[i] = static_cast<char>(v >> 8 * (big ? bytes - 1 - i : i));
+  to.append(digits, static_cast<std::size_t>(bytes));
 }
 
 }  // namespace

@@ -29,23 +29,6 @@ class Header {
   std::size_t size_ = 0;
 };
 
-/// RFC 1071, not yet folded. `b` begins at an even place.
-std::uint64_t sum(Bytes b) {
-  std::uint64_t s = 0;
-  std::size_t i = 0;
-  for (; i + 8 <= b.size(); i += 8) {  // Wider words fold to the same sum.
-    const auto words = load_be<std::uint64_t>(&b[i]);
-    s += (words >> 32) + (words & 0xffffffff);
-  }
-  for (; i + 1 < b.size(); i += 2) s += static_cast<std::uint64_t>(b[i] << 8 | b[i + 1]);
-  return i < b.size() ? s + static_cast<std::uint64_t>(b[i] << 8) : s;
-}
-
-std::uint16_t checksum(std::uint64_t s) {
-  while (s >> 16 != 0) s = (s & 0xffff) + (s >> 16);
-  return static_cast<std::uint16_t>(~s);
-}
-
 /// Calls `use(IP header, TCP header, length on the wire)`.
 void with_headers(const Segment& s, const auto& use) {
   const Endpoint &source = s.source, &destination = s.destination;
@@ -58,7 +41,7 @@ void with_headers(const Segment& s, const auto& use) {
   tcp.put(tcp_size / 4 << 4, 1).put(s.flags, 1).put(s.window, 2).put(0, 4).put(s.options.first(tcp_size - 20));
   Header addresses;
   addresses.put(source).put(destination);
-  tcp.set16(16, checksum(sum(addresses.view()) + 6 + length + sum(tcp.view()) + sum(s.payload)));
+  tcp.set16(16, internet_checksum(6 + length, {addresses.view(), tcp.view(), s.payload}));
 
   Header ip;
   if (source.v6) {
@@ -67,11 +50,24 @@ void with_headers(const Segment& s, const auto& use) {
     ip.put(0x4500, 2).put(20 + length, 2).put(s.ip_id, 2).put(0x4000, 2).put(64, 1).put(6, 1).put(0, 2);
   }
   ip.put(source).put(destination);
-  if (!source.v6) ip.set16(10, checksum(sum(ip.view())));
+  if (!source.v6) ip.set16(10, internet_checksum(0, {ip.view()}));
   use(ip.view(), tcp.view(), static_cast<std::uint32_t>(ip.view().size() + length));
 }
 
 }  // namespace
+
+std::uint16_t internet_checksum(std::uint64_t words, std::initializer_list<Bytes> parts) noexcept {
+  for (const Bytes part : parts) {
+    std::size_t i = 0;
+    for (; i + 8 <= part.size(); i += 8) {  // Wider words fold to the same sum.
+      const auto wide = load_be<std::uint64_t>(&part[i]);
+      words += (wide >> 32) + (wide & 0xffffffff);
+    }
+    for (; i < part.size(); ++i) words += std::uint64_t{part[i]} << (i % 2 == 0 ? 8 : 0);
+  }
+  while (words >> 16 != 0) words = (words & 0xffff) + (words >> 16);
+  return static_cast<std::uint16_t>(~words);
+}
 
 void write_segment(PcapngWriter& to, std::int64_t time_ns, const Segment& s) {
   with_headers(s, [&](Bytes ip, Bytes tcp, std::uint32_t length) { to.packet(0, time_ns, {ip, tcp, s.payload}, length); });
