@@ -774,9 +774,14 @@ end
 
 -- Whether a request waits whose response may have records.
 function boundaries.awaits_records(connection)
-  for _, request in ipairs(connection.pending) do
+  local pending = connection.pending
+  for i = #pending, 1, -1 do
+    local request = pending[i]
+    if request.ends_search then break end
     if request.api and request.api.name:find("Fetch$") and request.api.name ~= "OffsetFetch" then return true end
   end
+  -- Requests are only appended, so those up to here need no second search.
+  if pending[1] then pending[#pending].ends_search = true end
   return false
 end
 
@@ -6720,7 +6725,10 @@ local function remember(connection, name, id, value)
 end
 
 local function index_of(connection, id)
-  for i, request in ipairs(connection.pending) do
+  local pending = connection.pending
+  -- Otherwise each response to a request that has been dropped would search a full list.
+  if pending[1] and not pending.is_unsorted and id < pending[1].id then return nil end
+  for i, request in ipairs(pending) do
     if request.id == id and not request.step.is_withdrawn then return i end
   end
 end
@@ -6789,8 +6797,10 @@ function pairing.add_request(connection, step, packet, is_late)
   end
   connection.last_request_id = exchange.id
   if exchange.no_acks then return end
-  table.insert(connection.pending, exchange)
-  if #connection.pending > MOST_PENDING then table.remove(connection.pending, 1) end
+  local pending = connection.pending
+  pending.is_unsorted = pending[1] and (pending.is_unsorted or exchange.id < pending[#pending].id)
+  table.insert(pending, exchange)
+  if #pending > MOST_PENDING then table.remove(pending, 1) end
   step.early_response, connection.early[exchange.id] = connection.early[exchange.id], nil
 end
 

@@ -127,9 +127,14 @@ end
 
 -- Whether a request waits whose response may have records.
 function boundaries.awaits_records(connection)
-  for _, request in ipairs(connection.pending) do
+  local pending = connection.pending
+  for i = #pending, 1, -1 do
+    local request = pending[i]
+    if request.ends_search then break end
     if request.api and request.api.name:find("Fetch$") and request.api.name ~= "OffsetFetch" then return true end
   end
+  -- Requests are only appended, so those up to here need no second search.
+  if pending[1] then pending[#pending].ends_search = true end
   return false
 end
 

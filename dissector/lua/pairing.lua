@@ -18,7 +18,10 @@ local function remember(connection, name, id, value)
 end
 
 local function index_of(connection, id)
-  for i, request in ipairs(connection.pending) do
+  local pending = connection.pending
+  -- Otherwise each response to a request that has been dropped would search a full list.
+  if pending[1] and not pending.is_unsorted and id < pending[1].id then return nil end
+  for i, request in ipairs(pending) do
     if request.id == id and not request.step.is_withdrawn then return i end
   end
 end
@@ -87,8 +90,10 @@ function pairing.add_request(connection, step, packet, is_late)
   end
   connection.last_request_id = exchange.id
   if exchange.no_acks then return end
-  table.insert(connection.pending, exchange)
-  if #connection.pending > MOST_PENDING then table.remove(connection.pending, 1) end
+  local pending = connection.pending
+  pending.is_unsorted = pending[1] and (pending.is_unsorted or exchange.id < pending[#pending].id)
+  table.insert(pending, exchange)
+  if #pending > MOST_PENDING then table.remove(pending, 1) end
   step.early_response, connection.early[exchange.id] = connection.early[exchange.id], nil
 end
 
