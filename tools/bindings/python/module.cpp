@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 // kparse._native: the C interface, one function for each. kparse/_native.pyi has the types.
+#include <algorithm>
 #include <cstring>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -124,19 +126,22 @@ struct Stream {
     return {stream.release(), "arrow_array_stream",
             [](void* pointer) noexcept { delete static_cast<Released<ArrowArrayStream>*>(pointer); }};
   }
-  /// An error number, its message, and the rows of the next batch.
+  /// An error number, its message, and the next rows. There are none at the end.
   nb::tuple next_rows() {
+    // Python's garbage collector would visit the dicts of a whole batch again and again.
+    constexpr std::int64_t most_rows = 256;
     Released<ArrowSchema> schema;
-    Released<ArrowArray> batch;
-    int error = 0;
-    {
+    int error = stream->get_schema(stream.get(), &schema);
+    if (error == 0 && (!batch || next_row == batch->length)) {
       const nb::gil_scoped_release released;
-      error = stream->get_schema(stream.get(), &schema);
-      if (error == 0) error = stream->get_next(stream.get(), &batch);
+      next_row = 0;
+      error = stream->get_next(stream.get(), &batch.emplace());
     }
     raise_pending();
-    return nb::make_tuple(error, nb::bytes(error != 0 ? stream->get_last_error(stream.get()) : ""),
-                          batch.release != nullptr ? rows_of(schema, batch) : nb::list());
+    if (error != 0) return nb::make_tuple(error, nb::bytes(stream->get_last_error(stream.get())), nb::list());
+    if (!batch || batch->release == nullptr) return nb::make_tuple(0, nb::bytes(""), nb::list());
+    const std::int64_t from = std::exchange(next_row, std::min(next_row + most_rows, batch->length));
+    return nb::make_tuple(0, nb::bytes(""), rows_of(schema, *batch, from, next_row));
   }
   std::vector<std::string> columns() {
     Released<ArrowSchema> schema;
@@ -148,6 +153,8 @@ struct Stream {
   }
 
   std::unique_ptr<Released<ArrowArrayStream>> stream = std::make_unique<Released<ArrowArrayStream>>();
+  std::optional<Released<ArrowArray>> batch;
+  std::int64_t next_row = 0;  ///< In `batch`.
 };
 
 /// A shared_ptr that nanobind makes needs the GIL to be released, and a stream may end on any thread.

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "bindings/python/rows.h"
 
+#include <array>
 #include <cstdint>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 namespace nb = nanobind;
@@ -21,13 +24,14 @@ class ColumnReader {
         name_(schema.name) {
     for (std::int64_t i = 0; i < schema.n_children; ++i)
       children_.emplace_back(*schema.children[i], *array.children[i]);
+    for (const ColumnReader& child : children_) null_row_[child.name_] = nb::none();
     if (type_ != 't') return;
     const nb::module_ datetime = nb::module_::import_("datetime");
     epoch_ = datetime.attr("datetime").attr("fromtimestamp")(0, datetime.attr("timezone").attr("utc"));
     timedelta_ = datetime.attr("timedelta");
   }
 
-  [[nodiscard]] nb::object value(std::int64_t row) const {
+  [[nodiscard]] nb::object value(std::int64_t row) {
     if (array_->null_count > 0 && !bit_at(array_->buffers[0], row)) return nb::none();
     switch (type_) {
       case 'b':
@@ -53,35 +57,44 @@ class ColumnReader {
   [[nodiscard]] T at(std::int64_t row) const {
     return static_cast<const T*>(array_->buffers[1])[row];
   }
-  [[nodiscard]] nb::object structure(std::int64_t row) const {
-    nb::dict fields;
-    for (const ColumnReader& child : children_) fields[child.name_] = child.value(row);
+  [[nodiscard]] nb::object structure(std::int64_t row) {
+    // A copy has its keys at once, whereas a new dict would grow several times.
+    auto fields = nb::steal<nb::dict>(PyDict_Copy(null_row_.ptr()));
+    if (!fields.is_valid()) throw nb::python_error();
+    for (ColumnReader& child : children_)
+      if (const nb::object field = child.value(row); !field.is_none()) fields[child.name_] = field;
     return std::move(fields);
   }
-  [[nodiscard]] nb::object slice(std::int32_t from, std::int32_t end) const {
+  [[nodiscard]] nb::object slice(std::int32_t from, std::int32_t end) {
     if (type_ == 'L') {
       nb::list items;
       for (std::int32_t i = from; i < end; ++i) items.append(children_.front().value(i));
       return std::move(items);
     }
-    const char* const bytes = static_cast<const char*>(array_->buffers[2]) + from;
-    if (type_ == 'u') return nb::str(bytes, end - from);
-    return nb::bytes(bytes, end - from);
+    const std::string_view bytes(static_cast<const char*>(array_->buffers[2]) + from, end - from);
+    auto& [known, made] = recent_[bytes.size() % recent_.size()];
+    if (made.is_valid() && known == bytes) return made;
+    made = type_ == 'u' ? nb::object(nb::str(bytes.data(), bytes.size())) : nb::bytes(bytes.data(), bytes.size());
+    known = bytes;
+    return made;
   }
 
   const ArrowArray* array_;
   char type_;
   nb::str name_;
   nb::object epoch_, timedelta_;
+  nb::dict null_row_;
+  /// By their length. Addresses, topics and header names repeat, so rows share their objects.
+  std::array<std::pair<std::string_view, nb::object>, 16> recent_;
   std::vector<ColumnReader> children_;
 };
 
 }  // namespace
 
-nb::list rows_of(const ArrowSchema& schema, const ArrowArray& batch) {
-  const ColumnReader table(schema, batch);
+nb::list rows_of(const ArrowSchema& schema, const ArrowArray& batch, std::int64_t from, std::int64_t end) {
+  ColumnReader table(schema, batch);
   nb::list rows;
-  for (std::int64_t row = 0; row < batch.length; ++row) rows.append(table.value(row));
+  for (std::int64_t row = from; row < end; ++row) rows.append(table.value(row));
   return rows;
 }
 

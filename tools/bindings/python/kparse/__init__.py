@@ -14,7 +14,7 @@ import contextlib as _contextlib
 
 # A process has one OpenSSL. If Python brings a newer one than the system's, as conda's does, it must load first.
 with _contextlib.suppress(ImportError):
-    import ssl as _ssl  # noqa: F401
+    import _ssl  # noqa: F401
 
 from . import _native, keywords
 from ._codecs import decode_header_set, decode_xerial, encode_header_set, encode_xerial

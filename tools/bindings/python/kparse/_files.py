@@ -5,11 +5,11 @@ Unlike the command, the package writes a new file even if there was no Kafka tra
 """
 
 import os
-import shutil
-import uuid
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from typing import Any, BinaryIO
+lazy import shutil
+lazy import uuid
 
 from . import _native
 from ._options import Path, local, path_words

@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: MIT
 """Reports, and saved summaries."""
 
-import glob
-import html
 import json
 import os
 from collections.abc import Iterator
 from typing import Any, Literal, Unpack, overload
+lazy import glob
+lazy import html
 
 from . import _native
 from ._files import has_earlier_result, is_no_result, kept_error, replaced

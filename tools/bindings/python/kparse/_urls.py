@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: MIT
 """Keeps the passwords and signatures of URLs out of names, messages and exceptions."""
 
-import logging
 import os
 import re
-import traceback
 from collections.abc import Iterator
 from contextlib import contextmanager
-from urllib.parse import unquote
+lazy import logging
+lazy import traceback
+lazy from urllib.parse import unquote
 
 from . import _native
 from ._results import Error
