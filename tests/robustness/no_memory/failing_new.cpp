@@ -21,6 +21,7 @@
 namespace {
 
 std::atomic<std::int64_t> live_blocks = 0;
+bool warming_up = false;
 thread_local bool counting = false;
 bool in_child = false, nothrow_failed = false;
 std::uint64_t counted = 0, bad_children = 0;
@@ -110,12 +111,16 @@ void operator delete(void* p, std::size_t, std::align_val_t) noexcept { release(
 
 namespace kparse::test {
 
-void start_counting_allocations() noexcept { counting = true; }
+void start_counting_allocations() noexcept { counting = !warming_up; }
 
 bool an_allocation_has_failed() noexcept { return in_child; }
 bool a_nothrow_allocation_has_failed() noexcept { return nothrow_failed; }
 
 std::uint64_t fail_each_allocation(const std::function<bool()>& work, Allocations which) {
+  // The library keeps some tables from their first use on. OutOfMemory.OnFirstUse fails their allocations.
+  warming_up = true;
+  std::thread(work).join();
+  warming_up = false;
   skip_repeats = which == Allocations::first_of_each_call_stack;
   seen_stacks.reset();
   counted = bad_children = 0;

@@ -19,9 +19,9 @@ enum class Allocations : std::uint8_t {
   first_of_each_call_stack,  ///< much quicker: most allocations repeat, in loops and growing vectors
 };
 
-/// Runs `work` on a new thread. At each counted allocation a child process goes on with that allocation failed. `work`
-/// returns whether it was told that memory ran out. The test fails if that answer is wrong, or if a child leaks,
-/// crashes or fails an expectation. Returns the number of allocations.
+/// Runs `work` once without counting, and again on a new thread. At each counted allocation a child process goes on
+/// with that allocation failed. `work` returns whether it was told that memory ran out. The test fails if that answer
+/// is wrong, or if a child leaks, crashes or fails an expectation. Returns the number of allocations.
 std::uint64_t fail_each_allocation(const std::function<bool()>& work, Allocations = Allocations::all);
 
 }  // namespace kparse::test
