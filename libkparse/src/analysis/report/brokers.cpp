@@ -2,6 +2,7 @@
 #include "analysis/report/report.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "kparse/api_key.h"
@@ -53,10 +54,19 @@ void EndpointRow::merge(EndpointRow&& o) {
 std::vector<NamedBroker> named_brokers(const Rows<ServerRow>& servers, const Rows<EndpointRow>& endpoints) {
   std::vector<NamedBroker> out;
   std::set<const ServerRow*> named;
+  // Addresses match only if they have the same key.
+  const auto key_of = [](std::string_view address) {
+    const std::string_view host = host_of(address);
+    return std::pair(model::port_of(address),
+                     is_loopback(host) || model::is_wildcard(host) ? std::string_view() : host);
+  };
+  std::multimap<std::pair<std::uint16_t, std::string_view>, const ServerRow*> candidates;
+  for (const auto& [key, server] : servers.by_key) candidates.emplace(key_of(server.address), &server);
   for (const auto& [endpoint_key, e] : endpoints.by_key) {
     NamedBroker broker{.id = e.id, .host = e.host, .port = e.port, .server = nullptr};
     const std::string advertised = model::endpoint(e.host, e.port);
-    for (const auto& [key, server] : servers.by_key) {
+    for (auto [next, end] = candidates.equal_range(key_of(advertised)); next != end; ++next) {
+      const ServerRow& server = *next->second;
       if (model::match(advertised, server.address) != model::Match::yes) continue;
       broker.server = &server;
       named.insert(&server);
