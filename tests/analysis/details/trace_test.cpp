@@ -141,7 +141,7 @@ TEST(Trace, EachRecordFindsItsProduction) {
   f.fetch(90, 2);        // of before the capture
   const TraceSeen seen = f.observer.finish(&Shard::trace);
   std::map<std::int64_t, std::pair<bool, std::size_t>> ways;
-  each_way(seen, [&](Way& w) {
+  each_way(seen, [&](const Way& w) {
     ways[w.offset] = {w.written != nullptr, w.read.size()};
     return true;
   });

@@ -135,13 +135,13 @@ struct MarkedRecords {
 std::vector<MarkedRecords> ranked_marks(const TraceSeen& seen, Selection show) {
   show.most = std::numeric_limits<std::uint64_t>::max();
   std::vector<MarkedRecords> marks;
-  each_listed(seen, show, [&](const Way& w, std::int64_t mark) {
+  each_listed(seen, show, [&](Way w, std::int64_t mark) {
     const auto number = static_cast<std::size_t>(mark);
     if (marks.empty() || marks.back().mark != number) marks.emplace_back().mark = number;
     MarkedRecords& m = marks.back();
-    m.records.push_back(w);
     m.fetched += std::ranges::any_of(w.read, &Read::delivered) ? 1 : 0;
     m.longest_ns = std::max(m.longest_ns, longest_delay(w));
+    m.records.push_back(std::move(w));
   });
   sort_rows(marks, std::greater(), &MarkedRecords::longest_ns);
   return marks;

@@ -4,9 +4,11 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "analysis/common/people.h"
+#include "analysis/render/sort_rows.h"
 #include "analysis/trace/origin.h"
 #include "base/support/saturate.h"
 #include "kparse/analysis/trace.h"
@@ -21,14 +23,28 @@ struct Way {
   std::vector<const Read*> read;  ///< of each reader, the first delivery, or else the first fetch; by time
 };
 
-/// Calls `f(Way&)` for each record that was written or read, by topic, partition and offset. f returns false to stop.
+/// Sets Way::read from all the fetches of a record, which must be in the order of time.
+inline void choose_reads(const std::vector<const Read*>& all, std::vector<const Read*>& chosen) {
+  chosen.clear();
+  std::set<std::uint32_t> readers;
+  // A consumer may get a batch again, as for the records that it did not acquire the first time.
+  for (const Read* x : all)
+    if (x->delivered() && readers.insert(x->actor).second) chosen.push_back(x);
+  const std::size_t deliveries = chosen.size();
+  for (const bool skipped : {false, true})
+    for (const Read* x : all)
+      if ((x->acquired == false) == skipped && readers.insert(x->actor).second) chosen.push_back(x);
+  if (chosen.size() > deliveries) sort_rows(chosen, earlier, &Read::at);
+}
+
+/// Calls `f(const Way&)` for each record that was written or read, by topic, partition and offset. f returns false to
+/// stop.
 template <class F>
 void each_way(const TraceSeen& seen, F f) {
   auto w = seen.written.begin();
   auto r = seen.read.begin();
-  std::vector<const Read*> open;
-  std::set<std::uint32_t> readers;
-  const auto by_time = [](const Read* a, const Read* b) { return earlier(a->at, b->at); };
+  std::vector<const Read*> open;  // The fetches of the current offset, by time.
+  Way way;
   while (w != seen.written.end() || r != seen.read.end()) {
     // The next partition in either list.
     const bool written_first =
@@ -39,10 +55,13 @@ void each_way(const TraceSeen& seen, F f) {
     auto r_end = r;
     while (r_end != seen.read.end() && r_end->partition == key) ++r_end;
     open.clear();
+    way.read.clear();
+    std::int64_t first_end = INT64_MAX;  // Of `open`, which stays the same for the records of a batch.
     for (std::int64_t offset = -1;;) {
       // The next offset that anything is about.
       while (w != w_end && saturated_sum(w->base, w->count - 1) <= offset) ++w;
-      std::erase_if(open, [&](const Read* x) { return x->to <= offset; });
+      bool changed = first_end <= offset;
+      if (changed) std::erase_if(open, [&](const Read* x) { return x->to <= offset; });
       std::int64_t next = -1;
       const auto offer = [&](std::int64_t o) {
         if (o > offset && (next < 0 || o < next)) next = o;
@@ -52,40 +71,39 @@ void each_way(const TraceSeen& seen, F f) {
       if (r != r_end) offer(std::max(r->from, saturated_sum(offset, 1)));
       if (next < 0) break;
       offset = next;
-      for (; r != r_end && r->from <= offset; ++r)
-        if (r->to >= offset) open.push_back(&*r);
-      Way way{.partition = key, .offset = offset, .written = nullptr, .read = {}};
-      std::vector<const Read*> all = open;
-      std::stable_sort(all.begin(), all.end(), by_time);
-      readers.clear();
-      // A consumer may get a batch again, as for the records that it did not acquire the first time.
-      for (const Read* x : all)
-        if (x->delivered() && readers.insert(x->actor).second) way.read.push_back(x);
-      const std::size_t deliveries = way.read.size();
-      for (const bool skipped : {false, true})
-        for (const Read* x : all)
-          if ((x->acquired == false) == skipped && readers.insert(x->actor).second) way.read.push_back(x);
-      if (way.read.size() > deliveries) std::stable_sort(way.read.begin(), way.read.end(), by_time);
+      for (; r != r_end && r->from <= offset; ++r) {
+        if (r->to < offset) continue;
+        open.push_back(&*r);
+        changed = true;
+      }
+      if (changed) {
+        sort_rows(open, earlier, &Read::at);
+        choose_reads(open, way.read);
+        first_end = open.empty() ? INT64_MAX : std::ranges::min(open, {}, &Read::to)->to;
+      }
+      way.partition = key;
+      way.offset = offset;
+      way.written = nullptr;
       const auto searched = w + std::min(w_end - w, max_origins);
-      for (auto x = w; x != searched && x->base <= offset && !(way.written && all.empty()); ++x) {
+      for (auto x = w; x != searched && x->base <= offset && !(way.written && open.empty()); ++x) {
         if (saturated_sum(x->base, x->count - 1) < offset) continue;
         const auto sighting = [](const auto& row) { return Sighting{row.broker, row.at.time_ns}; };
-        if (!way.written || is_likelier_origin(sighting(*x), sighting(*way.written), sighting(*all.front())))
+        if (!way.written || is_likelier_origin(sighting(*x), sighting(*way.written), sighting(*open.front())))
           way.written = &*x;
       }
-      if (!f(way)) return;
+      if (!f(std::as_const(way))) return;
     }
     w = w_end;
     r = r_end;
   }
 }
 
-/// Calls f(const Way&, mark) for each record to be listed, in order; mark -1: none. Returns how many were left out.
+/// Calls f(way, mark) for each record to be listed, in order; mark -1: none. Returns how many were left out.
 template <class F>
 std::uint64_t each_listed(const TraceSeen& seen, const Selection& show, F f) {
   std::uint64_t listed = 0, left_out = 0;
   std::vector<std::pair<std::int64_t, Way>> marked;
-  each_way(seen, [&](Way& way) {
+  each_way(seen, [&](const Way& way) {
     if (show.offset >= 0 && way.offset != show.offset) return true;
     if (show.partition >= 0 && way.partition.partition != show.partition) return true;
     if (!in_ranges(show.offsets, way.offset) || !in_ranges(show.partitions, way.partition.partition)) return true;
@@ -100,7 +118,7 @@ std::uint64_t each_listed(const TraceSeen& seen, const Selection& show, F f) {
     if (seen.grouped) {
       marked.emplace_back(mark, way);
     } else {
-      f(static_cast<const Way&>(way), mark);
+      f(way, mark);
     }
     return true;
   });
@@ -112,7 +130,7 @@ std::uint64_t each_listed(const TraceSeen& seen, const Selection& show, F f) {
       return seen.marks[static_cast<std::size_t>(a.first)] < seen.marks[static_cast<std::size_t>(b.first)];
     return earlier(when(a.second), when(b.second));
   });
-  for (const auto& [mark, way] : marked) f(static_cast<const Way&>(way), mark);
+  for (auto& [mark, way] : marked) f(std::move(way), mark);
   return left_out;
 }
 
