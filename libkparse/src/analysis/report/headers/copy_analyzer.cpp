@@ -159,13 +159,16 @@ void CopyAnalyzer::digest_headers(const Record& record) {
   headers_.swap(previous_headers_);
   headers_.clear();
   HeaderReader reader(record);
+  bool all_as_before = true;
   for (RecordHeader header; reader.next(header) && fits_under(header_limit_, headers_.size());) {
-    // Most records have the names of the one before them, which saves the search.
+    // Most records have the names of the one before them, which saves both searches.
     const std::size_t place = headers_.size();
     const bool as_before = place < previous_headers_.size() && *previous_headers_[place].name == header.name;
     const std::string* const name = as_before ? previous_headers_[place].name : kept_name(header.name);
     if (name == nullptr) continue;
-    if (const auto known = std::ranges::find(headers_, name, &HeaderDigest::name); known != headers_.end()) {
+    all_as_before = all_as_before && as_before;
+    const auto known = all_as_before ? headers_.end() : std::ranges::find(headers_, name, &HeaderDigest::name);
+    if (known != headers_.end()) {
       ++known->count;
     } else {
       headers_.push_back({name, header_value_hash(header), 1});
@@ -224,7 +227,13 @@ void CopyAnalyzer::add_resend(const LossyResend& resend) {
 std::vector<CopyAnalyzer::LossKey> CopyAnalyzer::losses_in(const Record& copy,
                                                            const std::vector<HeaderDigest>& original) {
   std::vector<LossKey> losses;
+  HeaderReader in_order(copy);  // A copy usually keeps the order, which saves the search.
   for (const HeaderDigest& header : original) {
+    HeaderReader ahead = in_order;
+    if (RecordHeader next; header.count == 1 && ahead.next(next) && next.name == *header.name) {
+      in_order = ahead;
+      continue;
+    }
     if (keeps_header(copy, header)) continue;
     const std::string_view new_name = new_name_of(header, original, copy);
     if (new_name.empty()) {

@@ -40,9 +40,12 @@ bool is_mirror_maker(const CopyParty& writer) {
 }  // namespace
 
 void keep_common_headers(std::vector<HeaderDigest>& headers, const std::vector<HeaderDigest>& others) {
+  auto next = others.begin();  // Both usually have the same order.
   for (HeaderDigest& header : headers) {
-    const auto other = std::ranges::find(others, header.name, &HeaderDigest::name);
+    const bool in_order = next != others.end() && next->name == header.name;
+    const auto other = in_order ? next : std::ranges::find(others, header.name, &HeaderDigest::name);
     header.count = other == others.end() ? 0 : std::min(header.count, other->count);
+    if (other != others.end()) next = other + 1;
   }
   std::erase_if(headers, [](const HeaderDigest& header) { return header.count == 0; });
 }
@@ -62,82 +65,94 @@ std::string application_of(std::string_view client_id) {
 
 void CopyMatcher::make_room() {
   if (load_ < most_records_) return;
-  for (const auto& [hash, sightings] : older_)
-    for (const Sighting& sighting : sightings) sighting.visit.party->forgotten += sighting.counts ? 1 : 0;
+  for (const Sighting& sighting : older_.all()) older_.visit_of(sighting).party->forgotten += sighting.counts ? 1 : 0;
   older_ = std::exchange(newer_, {});
   load_ = 0;
 }
 
-CopyMatcher::Sightings& CopyMatcher::entry(std::size_t hash) {
-  const auto [found, fresh] = newer_.insert({hash, {}});
-  if (!fresh) return found->second;
-  if (const auto old = older_.find(hash); old != older_.end()) {
-    found->second = std::move(old->second);
-    older_.erase(old);
-  }
-  for (const Sighting& sighting : found->second) load_ += 1 + sighting.headers.size() / headers_per_sighting;
-  return found->second;
+Sighting& CopyMatcher::keep(const Sighting& sighting, const RecordVisit& visit,
+                            const std::vector<HeaderDigest>& headers) {
+  load_ += 1 + headers.size() / headers_per_sighting;
+  return newer_.add(sighting, visit, headers);
 }
 
-CopyMatcher::Entries CopyMatcher::entries_of(const CopyParty& party, const Record& record) {
+void CopyMatcher::find_entry(std::size_t hash, Entry& entry) {
+  entry.hash = hash;
+  newer_.find(hash, entry.all);
+  if (!entry.all.empty()) return;
+  older_.find(hash, entry.all);
+  for (Sighting*& sighting : entry.all) {
+    Sighting& old = *sighting;
+    sighting = &keep(old, older_.visit_of(old), older_.headers_of(old));
+    old.counts = false;
+  }
+}
+
+void CopyMatcher::find_entries(const CopyParty& party, const Record& record) {
   make_room();
   constexpr std::hash<std::string_view> hash;
   const auto mix = [](std::size_t a, std::size_t b) { return a * 1'000'003 + b; };
   const std::size_t value = mix(hash(party.host), hash(text(record.value)));
   const std::size_t content = mix(value, hash(text(record.key)));
   const std::size_t timed = record.value.size() >= long_value_bytes ? value : content;
-  entry(content);
-  Sightings& by_time = entry(mix(~timed, static_cast<std::size_t>(record.timestamp)));
-  // The second entry may have moved the first.
-  return {newer_.find(content)->second, by_time, content};
+  const std::size_t with_time = mix(~timed, static_cast<std::size_t>(record.timestamp));
+  for (const std::size_t wanted : {content, with_time}) {
+    newer_.prefetch(wanted);
+    older_.prefetch(wanted);
+  }
+  find_entry(content, by_content_);
+  find_entry(with_time, by_time_);
 }
 
-bool CopyMatcher::add(Sightings& sightings, const Sighting& sighting) {
-  for (Sighting& known : sightings) {
-    if (known.visit.party != sighting.visit.party || known.role != sighting.role) continue;
-    known.repeated = known.repeated || known.offset != sighting.offset ||
-                     known.visit.partition != sighting.visit.partition || known.timestamp != sighting.timestamp;
-    known.visit = sighting.visit;
-    known.timestamp = sighting.timestamp;
-    keep_common_headers(known.headers, sighting.headers);
+bool CopyMatcher::add(Entry& entry, Sighting sighting, const RecordVisit& visit,
+                      const std::vector<HeaderDigest>& headers) {
+  for (Sighting* const known : entry.all) {
+    const RecordVisit& before = newer_.visit_of(*known);
+    if (before.party != visit.party || known->role != sighting.role) continue;
+    known->repeated = known->repeated || known->offset != sighting.offset || before.partition != visit.partition ||
+                      known->timestamp != sighting.timestamp;
+    known->timestamp = sighting.timestamp;
+    newer_.set_visit(*known, visit);
+    std::vector<HeaderDigest> common = newer_.headers_of(*known);
+    keep_common_headers(common, headers);
+    newer_.reduce_headers(*known, common);
     return false;
   }
-  if (sightings.size() == most_sightings) return false;
-  sightings.push_back(sighting);
-  load_ += 1 + sighting.headers.size() / headers_per_sighting;
+  if (entry.all.size() == most_sightings) return false;
+  sighting.hash = entry.hash;
+  entry.all.push_back(&keep(sighting, visit, headers));
   return true;
 }
 
 std::vector<const CopyParty*> CopyMatcher::add_read(const RecordVisit& visit, const Record& record,
                                                     const std::vector<HeaderDigest>& headers) {
-  const Entries entries = entries_of(*visit.party, record);
-  Sighting read{.visit = visit, .timestamp = record.timestamp, .offset = record.offset, .headers = headers};
-  const bool first = add(entries.by_content, read);
+  find_entries(*visit.party, record);
+  Sighting read{.timestamp = record.timestamp, .offset = static_cast<std::uint32_t>(record.offset)};
+  const bool first = add(by_content_, read, visit, headers);
   read.counts = !headers.empty();
-  add(entries.by_time, read);
+  add(by_time_, read, visit, headers);
   std::vector<const CopyParty*> ahead;
   if (!first || !is_distinctive(record)) return ahead;
-  for (const Sighting& known : entries.by_content)
-    if (known.role == Role::author && known.visit.party->topic != visit.party->topic)
-      ahead.push_back(known.visit.party);
+  for (const Sighting* known : by_content_.all)
+    if (known->role == Role::author && party_of(known).topic != visit.party->topic) ahead.push_back(&party_of(known));
   return ahead;
 }
 
-const CopyMatcher::Sighting* CopyMatcher::original_in(const Sightings& sightings, const CopyParty& writer) {
-  const auto rank = [&](const Sighting& read) {
-    return std::pair(same_application(*read.visit.party, writer), read.visit.party->topic != writer.topic);
+const Sighting* CopyMatcher::original_in(const Entry& entry, const CopyParty& writer) const {
+  const auto rank = [&](const Sighting* read) {
+    return std::pair(same_application(party_of(read), writer), party_of(read).topic != writer.topic);
   };
   const Sighting* best = nullptr;
-  for (const Sighting& known : sightings)
-    if (known.role == Role::reader && (best == nullptr || rank(known) >= rank(*best))) best = &known;
+  for (const Sighting* known : entry.all)
+    if (known->role == Role::reader && (best == nullptr || rank(known) >= rank(best))) best = known;
   return best;
 }
 
-unsigned CopyMatcher::weigh(const Sightings& sightings, const Sighting& original, const RecordVisit& visit,
-                            const Record& record) {
-  const CopyParty &writer = *visit.party, &reader = *original.visit.party;
+unsigned CopyMatcher::weigh(const Entry& entry, const Sighting& original, const RecordVisit& visit,
+                            const Record& record) const {
+  const CopyParty &writer = *visit.party, &reader = party_of(&original);
   const bool written_before = std::ranges::any_of(
-      sightings, [&](const Sighting& known) { return known.role == Role::copier && known.visit.party == &writer; });
+      entry.all, [&](const Sighting* known) { return known->role == Role::copier && &party_of(known) == &writer; });
   if (original.repeated || written_before) return 0;
   const bool same_time = record.timestamp > 0 && record.timestamp == original.timestamp;
   if (same_application(reader, writer)) {
@@ -146,10 +161,10 @@ unsigned CopyMatcher::weigh(const Sightings& sightings, const Sighting& original
     return record.value.size() >= long_value_bytes ? 1 : 0;
   }
   // Only the host connects the reader with the writer. If the record began there, the writer need not have read it.
-  const auto author = std::ranges::find(sightings, Role::author, &Sighting::role);
-  const bool began_here = author != sightings.end();
+  const auto author = std::ranges::find(entry.all, Role::author, &Sighting::role);
+  const bool began_here = author != entry.all.end();
   if (same_time) {
-    const bool twin = began_here && visit.at.time_ns - author->visit.at.time_ns < longest_linger_ns;
+    const bool twin = began_here && visit.at.time_ns - newer_.visit_of(**author).at.time_ns < longest_linger_ns;
     return twin && !is_mirror_maker(writer) ? 0 : 1;
   }
   // Behind NAT, differently named applications share an address. Java names a consumer after its group.
@@ -159,51 +174,51 @@ unsigned CopyMatcher::weigh(const Sightings& sightings, const Sighting& original
   return other_source || record.value.size() < long_value_bytes ? 0 : 1;
 }
 
-std::optional<CopyMatch> CopyMatcher::match(const Sightings& sightings, const Sighting& original,
-                                            const RecordVisit& visit, const Record& record) {
-  const CopyParty& writer = *visit.party;
+std::optional<CopyMatch> CopyMatcher::match(const Entry& entry, const Sighting& original, const RecordVisit& visit,
+                                            const Record& record) const {
+  const CopyParty &writer = *visit.party, &reader = party_of(&original);
   const bool marked = names_its_origin(record);
   if (!marked && !is_distinctive(record) && (record.timestamp <= 0 || record.timestamp != original.timestamp))
     return std::nullopt;
-  const bool own_read = same_application(*original.visit.party, writer);
-  CopyMatch found{.read = original.visit, .headers = original.headers};
-  for (const Sighting& known : sightings) {
-    const CopyParty& party = *known.visit.party;
-    if (known.role == Role::author && party.client == writer.client && !marked)
-      return original.visit.party->topic != writer.topic ? std::optional(found) : std::nullopt;
-    if (known.role == Role::reader && (!own_read || same_application(party, writer)))
-      keep_common_headers(found.headers, known.headers);
+  const bool own_read = same_application(reader, writer);
+  CopyMatch found{.read = newer_.visit_of(original), .headers = newer_.headers_of(original)};
+  for (const Sighting* known : entry.all) {
+    const CopyParty& party = party_of(known);
+    if (known->role == Role::author && party.client == writer.client && !marked)
+      return reader.topic != writer.topic ? std::optional(found) : std::nullopt;
+    if (known != &original && known->role == Role::reader && (!own_read || same_application(party, writer)))
+      keep_common_headers(found.headers, newer_.headers_of(*known));
   }
-  if (sightings.size() < most_sightings)
-    found.weight = marked ? CopyMatch::proof : weigh(sightings, original, visit, record);
+  if (entry.all.size() < most_sightings)
+    found.weight = marked ? CopyMatch::proof : weigh(entry, original, visit, record);
   return found;
 }
 
 std::optional<CopyMatch> CopyMatcher::add_written(const RecordVisit& visit, const Record& record,
                                                   WrittenContent& content) {
-  const Entries entries = entries_of(*visit.party, record);
-  const auto is_same_write = [&](const Sighting& known) {
-    return known.role != Role::reader && known.visit.party == visit.party;
+  find_entries(*visit.party, record);
+  const auto is_same_write = [&](const Sighting* known) {
+    return known->role != Role::reader && &party_of(known) == visit.party;
   };
-  content = {entries.content, std::ranges::any_of(entries.by_content, is_same_write)};
-  const bool resent = content.written_before && std::ranges::any_of(entries.by_time, is_same_write);
+  content = {by_content_.hash, std::ranges::any_of(by_content_.all, is_same_write)};
+  const bool resent = content.written_before && std::ranges::any_of(by_time_.all, is_same_write);
   if (resent) return std::nullopt;
-  const Sighting* const timed = record.timestamp > 0 ? original_in(entries.by_time, *visit.party) : nullptr;
-  const Sighting* const equal = original_in(entries.by_content, *visit.party);
+  const Sighting* const timed = record.timestamp > 0 ? original_in(by_time_, *visit.party) : nullptr;
+  const Sighting* const equal = original_in(by_content_, *visit.party);
   std::optional<CopyMatch> found;
   if (timed != nullptr && (equal == nullptr || equal->repeated || equal->timestamp != record.timestamp)) {
-    found = match(entries.by_time, *timed, visit, record);
+    found = match(by_time_, *timed, visit, record);
   } else if (equal != nullptr) {
-    found = match(entries.by_content, *equal, visit, record);
+    found = match(by_content_, *equal, visit, record);
   }
   // A record's own write follows its read if it is a resend, or if the clocks of two captures differ.
-  const bool own = !found || std::ranges::any_of(entries.by_time, [&](const Sighting& known) {
-    return known.role == Role::reader && known.visit.party->topic == visit.party->topic &&
-           std::ssize(known.headers) <= record.header_count;
+  const bool own = !found || std::ranges::any_of(by_time_.all, [&](const Sighting* known) {
+    return known->role == Role::reader && party_of(known).topic == visit.party->topic &&
+           known->header_count <= record.header_count;
   });
-  const Sighting written{.visit = visit, .timestamp = record.timestamp, .role = own ? Role::author : Role::copier};
-  add(entries.by_content, written);
-  add(entries.by_time, written);
+  const Sighting written{.timestamp = record.timestamp, .role = own ? Role::author : Role::copier};
+  add(by_content_, written, visit, {});
+  add(by_time_, written, visit, {});
   return found;
 }
 

@@ -16,18 +16,15 @@
 #include <string>
 #include <vector>
 
-#include "base/support/hash_table.h"
+#include "analysis/report/headers/sightings.h"
 #include "kparse/analysis/client.h"
 #include "kparse/analysis/topics.h"
 #include "kparse/records.h"
-#include "kparse/stamp.h"
 
 namespace kparse::analysis::report {
 
 /// A value of a UUID's size can identify a record without its key.
 inline constexpr std::size_t long_value_bytes = 16;
-/// So many headers take the memory of one remembered record.
-inline constexpr std::size_t headers_per_sighting = 8;
 
 /// A client that reads or writes one topic.
 struct CopyParty {
@@ -43,26 +40,12 @@ struct CopyParty {
 /// A client id without words such as "consumer" and "producer". Empty for a library's default, which identifies nobody.
 [[nodiscard]] std::string application_of(std::string_view client_id);
 
-struct HeaderDigest {
-  const std::string* name;  ///< Equal names have one address.
-  std::uint32_t value;      ///< The hash of the first value.
-  std::uint32_t count;      ///< How often the record has the name.
-};
-
 /// Removes what `others` lacks, and keeps the lower count.
 void keep_common_headers(std::vector<HeaderDigest>& headers, const std::vector<HeaderDigest>& others);
 
 struct WrittenContent {
   std::size_t hash = 0;         ///< Of the host, the key and the value.
   bool written_before = false;  ///< By the same client, to the same topic.
-};
-
-/// Where a record was read or written.
-struct RecordVisit {
-  CopyParty* party = nullptr;
-  Stamp at;
-  std::int32_t partition = -1;
-  bool selected = true;  ///< By the filters.
 };
 
 struct CopyMatch {
@@ -88,37 +71,32 @@ class CopyMatcher {
   [[nodiscard]] std::size_t most_records() const noexcept { return most_records_; }
 
  private:
-  enum class Role : std::uint8_t { reader, author, copier };
-  struct Sighting {
-    RecordVisit visit;
-    std::int64_t timestamp = -1, offset = -1;
-    Role role = Role::reader;
-    bool repeated = false;  ///< Several records of the topic have this content.
-    bool counts = false;    ///< For CopyParty::forgotten. A record has two sightings, and counts once.
-    std::vector<HeaderDigest> headers = {};
-  };
-  using Sightings = std::vector<Sighting>;
-  using Table = capture::HashMap<std::size_t, Sightings>;
-  struct Entries {
-    Sightings& by_content;  ///< Host, key and value.
-    Sightings& by_time;     ///< Host, value and timestamp, and the key unless the value is long.
-    std::size_t content;    ///< The hash for `by_content`.
+  using Role = Sighting::Role;
+  /// The sightings of one hash, which are all in `newer_`.
+  struct Entry {
+    std::size_t hash = 0;
+    std::vector<Sighting*> all;
   };
 
-  Entries entries_of(const CopyParty& party, const Record& record);
-  Sightings& entry(std::size_t hash);
+  /// Sets `by_content_` and `by_time_`.
+  void find_entries(const CopyParty& party, const Record& record);
+  void find_entry(std::size_t hash, Entry& entry);
   void make_room();
+  Sighting& keep(const Sighting& sighting, const RecordVisit& visit, const std::vector<HeaderDigest>& headers);
   /// False if the party has had this role before.
-  bool add(Sightings& sightings, const Sighting& sighting);
-  static const Sighting* original_in(const Sightings& sightings, const CopyParty& writer);
-  static unsigned weigh(const Sightings& sightings, const Sighting& original, const RecordVisit& visit,
-                        const Record& record);
-  static std::optional<CopyMatch> match(const Sightings& sightings, const Sighting& original, const RecordVisit& visit,
-                                        const Record& record);
+  bool add(Entry& entry, Sighting sighting, const RecordVisit& visit, const std::vector<HeaderDigest>& headers);
+  [[nodiscard]] const CopyParty& party_of(const Sighting* sighting) const { return *newer_.visit_of(*sighting).party; }
+  [[nodiscard]] const Sighting* original_in(const Entry& entry, const CopyParty& writer) const;
+  [[nodiscard]] unsigned weigh(const Entry& entry, const Sighting& original, const RecordVisit& visit,
+                               const Record& record) const;
+  [[nodiscard]] std::optional<CopyMatch> match(const Entry& entry, const Sighting& original, const RecordVisit& visit,
+                                               const Record& record) const;
 
   std::size_t most_records_;
-  Table newer_, older_;
+  Sightings newer_, older_;
   std::size_t load_ = 0;  ///< Of `newer_`, in sightings.
+  Entry by_content_;      ///< Of the current record's host, key and value.
+  Entry by_time_;         ///< Of its host, value and timestamp, and its key unless the value is long.
 };
 
 }  // namespace kparse::analysis::report
