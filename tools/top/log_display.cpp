@@ -89,7 +89,7 @@ void describe_state(Fields& f, const Sample& sample) {
 // Columns (Other CSV output): `kparse frames`, `kparse records` and `kparse top` write a row for each object of their
 // ndjson output. Leave out the rows whose `by` is `"total"` before you add up a column.
 void LogDisplay::describe_rows(const Sample& sample, FieldVisitor& visitor) const {
-  Fields f(visitor, sample.captures);
+  Fields f(visitor, *sample.captures);
   for (const Row& total : sample.totals) {
     const bool application = total.key.traffic == Traffic::application;
     if (!application && !total.active) continue;

@@ -12,12 +12,12 @@
 #include "analysis/common/phrases.h"
 #include "analysis/common/topic_clusters.h"
 #include "analysis/common/topic_names.h"
-#include "analysis/incidents/context/identities.h"
 #include "analysis/incidents/incident_analyzer.h"
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/pipeline/filter.h"
 #include "analysis/pipeline/reading.h"
 #include "analysis/render/human.h"
+#include "analysis/report/closed_clients.h"
 #include "analysis/report/report_observer.h"
 #include "capture/tcp/waits.h"
 #include "kparse/convert.h"
@@ -32,8 +32,7 @@ namespace {
 /// How long an incident stays after its end. Some are only recognised when they are over.
 constexpr std::int64_t incident_linger_ns = 10 * second_ns;
 
-void name_brokers(std::vector<Row>& rows, const Summary& summary) {
-  const report::Nodes nodes(summary, incidents::identities::clues(summary));
+void name_brokers(std::vector<Row>& rows, const report::Nodes& nodes) {
   for (Row& row : rows)
     if (const auto id = nodes.at(row.key.name).id) row.broker_id = *id;
 }
@@ -64,6 +63,7 @@ void describe_groups(std::vector<Row>& rows, Model& model, std::int64_t time_ns)
   std::map<std::string_view, Row*> by_name;
   for (Row& row : rows)
     if (row.key.kind == RowKey::Kind::named && row.key.traffic == Traffic::application) by_name[row.key.name] = &row;
+  if (by_name.empty()) return;
   const model::Offsets& offsets = model.part<model::Offsets>();
   model.part<model::Groups>().all().each([&](const model::Group& group) {
     const auto found = by_name.find(group.name);
@@ -90,22 +90,28 @@ struct Monitor::Detectors {
       : cluster(model.cluster()),
         topics(model.part<model::Topics>()),
         report({}, report::no_register(), reading.short_cuts, model.budget()),
+        closed_clients(model.budget().rows(report::ClientRow::max_rows)),
         incidents(model, false, max_lag_ns, reading.from_ns) {
     model.part<model::TopicInference>();
     model.events().add(to_report);
   }
 
-  void snapshot(Summary& summary) const {
+  /// Sets what changes only with an event.
+  void update(Summary& summary) {
+    summary.topic_names.clear();
+    summary.inferred_names.clear();
     set_topic_names(cluster, &topics, summary);
-    summary.shards.emplace_back();
+    summary.shards.resize(1);
+    closed_clients.add(report.take_clients());
     report.snapshot(summary);
-    incidents.snapshot(summary);
+    closed_clients.add_to(summary.traffic.value().clients);
   }
 
   const Cluster& cluster;
   const model::Topics& topics;
   report::ReportObserver report;
   WithoutRecords to_report{report};
+  report::ClosedClients closed_clients;
   incidents::IncidentAnalyzer incidents;
 };
 
@@ -136,8 +142,16 @@ void Monitor::advance(std::int64_t time_ns) {
 
 void Monitor::drain() { advance(std::min(last_packet_ns_ + 2 * capture::Waits::longest_ns, capture::max_time_ns)); }
 
+void Monitor::set_run(RunStats run) {
+  summary_.run = std::move(run);
+  if (std::ranges::equal(*captures_, summary_.run.inputs, {}, {}, &capture::FileInfo::name)) return;
+  const auto names = std::make_shared<std::vector<std::string>>();
+  for (const capture::FileInfo& input : summary_.run.inputs) names->push_back(input.name);
+  captures_ = names;
+}
+
 void Monitor::refresh() {
-  run_ = events_.value().snapshot();
+  set_run(events_.value().snapshot());
   model::Expiry& expiry = model_.expiry();
   if (!expiry.advance(model_.part<model::Connections>().now.time_ns)) return;
   const std::uint64_t dropped = expiry.dropped;
@@ -176,29 +190,36 @@ std::vector<NotSeen> Monitor::not_counted() const {
 }
 
 Sample Monitor::sample(std::int64_t time_ns) {
+  detectors_->update(summary_);
+  if (!window_.has_topic_ids()) return sample_again(time_ns);
+  for (const auto& [id, name] : summary_.inferred_names) window_.name_topic(uuid_text(id.data()), name);
+  model_.part<model::Topics>().all().each([this](const model::Topic& topic) {
+    if (topic.has_id && !topic.name.empty()) window_.name_topic(uuid_text(topic.id.data()), topic.name);
+  });
+  return sample_again(time_ns);
+}
+
+Sample Monitor::sample_again(std::int64_t time_ns) {
   model_.part<model::Connections>().tick(time_ns);
   Sample sample;
   sample.time_ns = time_ns;
   sample.connections = counter_.connections();
-  sample.not_seen = run_.not_seen;
-  for (const capture::FileInfo& input : run_.inputs) sample.captures.push_back(input.name);
+  sample.not_seen = summary_.run.not_seen;
+  sample.captures = captures_;
   for (NotSeen& entry : not_counted()) sample.not_seen.push_back(std::move(entry));
 
-  Summary summary;
-  summary.run = run_;
-  detectors_->snapshot(summary);
-  const InferredNames inferred(summary.inferred_names);
-  for (const auto& [id, name] : summary.inferred_names) window_.name_topic(uuid_text(id.data()), name);
-  model_.part<model::Topics>().all().each([this](const model::Topic& topic) {
-    if (topic.has_id && !topic.name.empty()) window_.name_topic(uuid_text(topic.id.data()), topic.name);
-  });
+  const InferredNames inferred(summary_.inferred_names);
   window_.fill(sample);
   for (Row& row : sample.tables[place(By::topic)]) row.inferred = inferred.names.contains(row.key.name);
   name_clusters(sample.tables[place(By::topic)], model_.part<model::Brokers>());
-  if (summary.traffic) name_brokers(sample.tables[place(By::broker)], summary);
   describe_groups(sample.tables[place(By::group)], model_, time_ns);
 
-  incidents::Verdict verdict = incidents::list_events(summary);
+  incidents::Verdict verdict;
+  detectors_->incidents.lend_snapshot(summary_, [&] {
+    incidents::Facts facts(summary_);
+    name_brokers(sample.tables[place(By::broker)], facts.nodes());
+    verdict = incidents::list_events(summary_, facts);
+  });
   if (verdict.readers) mark_whole_lags(sample.tables[place(By::group)], *verdict.readers);
   sample.incidents = std::move(static_cast<Incidents&>(verdict));
   const std::int64_t linger_ns = std::max(incident_linger_ns, options_.intervals * options_.interval_ns);
@@ -223,11 +244,11 @@ Sample Monitor::sample(std::int64_t time_ns) {
 
 Sample Monitor::finish(std::int64_t time_ns) {
   const std::uint64_t open = counter_.connections();
-  run_ = events_.value().finish();
+  set_run(events_.value().finish());
   DiagnosticHandler& diagnostics = diagnostics_of(as_given_);
   if (as_given_.output == nullptr || as_given_.output->wanted()) {
     for (const NotSeen& entry : not_counted()) diagnostics.warning("", "not seen: " + entry.message);
-    if (selects_messages(as_given_.filter) && !selection_.passed_any() && !run_.analysed_nothing())
+    if (selects_messages(as_given_.filter) && !selection_.passed_any() && !summary_.run.analysed_nothing())
       diagnostics.warning("", "no message matches all of the filters");
   }
   Sample last = sample(time_ns);

@@ -18,6 +18,7 @@
 #include "analysis/pipeline/filter.h"
 #include "kparse/analysis/options.h"
 #include "kparse/analysis/packet_source.h"
+#include "kparse/analysis/summary.h"
 #include "top/counter.h"
 
 namespace kparse::top {
@@ -60,6 +61,8 @@ class Monitor {
   [[nodiscard]] const Status& status() const { return events_.value().status(); }
   /// Of the window as it is now. Its `span_ns` is left to the caller.
   [[nodiscard]] Sample sample(std::int64_t time_ns);
+  /// The same, if only time has passed since the previous sample.
+  [[nodiscard]] Sample sample_again(std::int64_t time_ns);
   /// Closes all connections, warns of what was not seen, and returns the last sample.
   [[nodiscard]] Sample finish(std::int64_t time_ns);
 
@@ -83,6 +86,7 @@ class Monitor {
   };
 
   [[nodiscard]] std::vector<NotSeen> not_counted() const;
+  void set_run(RunStats run);
   void add_limits(const std::vector<TableLimit>& limits, Sample& sample);
 
   const PipelineOptions& as_given_;
@@ -98,7 +102,8 @@ class Monitor {
   std::int64_t renewed_ns_ = 0;  ///< What was idle since then has been dropped.
   /// What each full table had left out at the last sample, and when there was last room again.
   std::map<std::string, std::uint64_t> left_out_, left_out_at_renewal_;
-  RunStats run_;
+  Summary summary_;  ///< What the samples are made from.
+  std::shared_ptr<const std::vector<std::string>> captures_ = std::make_shared<std::vector<std::string>>();
   EventClock clock_{*this};
   std::optional<EventSource> events_;
 };

@@ -96,7 +96,7 @@ void Player::move_to(std::int64_t time_ns, bool of_packet) {
     }
     wanted_ = wait_until_due(silent) && wanted_;
     now_ns_ = begin_ns_ + options_.interval_ns;
-    show(monitor_.sample(now_ns_));
+    show(silent == 0 ? monitor_.sample(now_ns_) : monitor_.sample_again(now_ns_));
     monitor_.window().advance(1);
     begin_ns_ = now_ns_;
   }

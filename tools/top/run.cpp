@@ -29,7 +29,8 @@ class WatchedFiles final : public PacketSource {
     return !ended_;
   }
   [[nodiscard]] std::span<const capture::FileInfo> inputs() const override {
-    return so_far_ = ended_ ? timeline_.files() : timeline_.files_so_far();
+    if (ended_) return timeline_.files();
+    return so_far_ = timeline_.files_so_far();
   }
   [[nodiscard]] std::span<const capture::ClockOffset> clocks() const override { return timeline_.clocks(); }
   [[nodiscard]] std::span<const capture::Secret> secrets() const override { return timeline_.secrets(); }

@@ -6,6 +6,7 @@
 #include <compare>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -88,10 +89,11 @@ struct Sample {
   std::array<Row, traffic_names.size()> totals;          ///< By Traffic.
   std::array<std::vector<Row>, by_names.size()> tables;  ///< By By.
   std::uint64_t connections = 0;
-  Incidents incidents;                ///< Those that go on, or have just ended.
-  InferredNames inferred;             ///< Those that `incidents` mention.
-  std::vector<NotSeen> not_seen;      ///< Since the start.
-  std::vector<std::string> captures;  ///< The names of the inputs, which the evidence of incidents refers to.
+  Incidents incidents;            ///< Those that go on, or have just ended.
+  InferredNames inferred;         ///< Those that `incidents` mention.
+  std::vector<NotSeen> not_seen;  ///< Since the start.
+  /// The names of the inputs, which the evidence of incidents refers to.
+  std::shared_ptr<const std::vector<std::string>> captures;
 
   [[nodiscard]] double rate(std::uint64_t count) const noexcept {
     return static_cast<double>(count) * 1e9 / static_cast<double>(span_ns);

@@ -43,6 +43,11 @@ void Window::advance(std::int64_t intervals) {
   }
 }
 
+bool Window::has_topic_ids() const noexcept {
+  return std::ranges::any_of(tables_[place(By::topic)],
+                             [](const auto& row) { return row.first.kind == RowKey::Kind::topic_id; });
+}
+
 void Window::name_topic(const std::string& id, const std::string& name) {
   auto& table = tables_[place(By::topic)];
   std::vector<RowKey> keys;

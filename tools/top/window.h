@@ -28,6 +28,7 @@ class Window {
   void add(By by, const RowKey& key, const Counts& counts, std::optional<std::int64_t> latency_ns);
   /// Begins a later interval, and forgets the counts that leave the window and the rows that have long been idle.
   void advance(std::int64_t intervals);
+  [[nodiscard]] bool has_topic_ids() const noexcept;
   /// Adds the rows of a topic id to those of its name.
   void name_topic(const std::string& id, const std::string& name);
   /// Sets the sample's totals and tables.

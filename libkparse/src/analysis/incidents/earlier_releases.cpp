@@ -6,6 +6,8 @@
 namespace kparse::analysis::incidents::earlier_releases {
 namespace {
 
+constexpr std::string_view prefix = "earlier/";
+
 /// Subject: as before, but its name is a group or empty, and its number a partition or a route.
 struct Converted {
   static constexpr bool named_by_group = true, numbered_by_partition = true, numbered_by_route = true;
@@ -102,7 +104,7 @@ void convert(const Conversion& how, Subject subject, const Episode& old, Signal&
 
 }  // namespace
 
-std::string signal_for(std::string_view kind) { return fmt::format("earlier/{}", kind); }
+std::string signal_for(std::string_view kind) { return fmt::format("{}{}", prefix, kind); }
 
 void migrate(Observations& observations) {
   for (const Conversion& how : conversions) {
@@ -121,8 +123,11 @@ void add_lines(Facts& facts, std::string_view kind, Lines& lines) {
   const auto key = [](const AnyRow& row) {
     return std::tuple(row.subject->server, row.subject->number, row.subject->name);
   };
-  const auto named = facts.summary().observations.value().signals.find(signal_for(kind));
-  if (named == facts.summary().observations.value().signals.end()) return;
+  const auto& signals = facts.summary().observations.value().signals;
+  const auto first = signals.lower_bound(prefix);
+  if (first == signals.end() || !first->first.starts_with(prefix)) return;
+  const auto named = signals.find(signal_for(kind));
+  if (named == signals.end()) return;
   for (const auto& rows : bursts_by(facts.rows(SignalType<Converted>{named->first}), 0, key)) {
     const auto& longest = largest(rows, &Converted::length_ns);
     const Participants who(facts, rows);

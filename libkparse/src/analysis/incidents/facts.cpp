@@ -246,6 +246,7 @@ std::vector<TableLimit> Facts::limits() const {
   merge_limits(reached, observations_.limits);
   const std::size_t max_tracks = model::Budget::of_bytes(summary_.run.memory_budget).rows(Signal::max_tracks);
   for (const auto& [name, signal] : observations_.signals) {
+    if (signal.left_out == 0 && signal.dropped == 0) continue;
     merge_limits(reached, {{"subjects of an incident signal", max_tracks, signal.left_out},
                            {"episodes of an incident signal", Track::max_episodes, signal.dropped}});
   }

@@ -60,16 +60,21 @@ class Facts {
   template <class T>
   [[nodiscard]] const RowList<T>& rows(const SignalType<T>& type) {
     using Typed = std::pair<std::vector<Row<T>>, RowList<T>>;
+    static const RowList<T> none;
+    if (!observations_.signals.contains(type.name)) return none;
     std::any& cached = loaded_[type.name].typed;
     if (cached.has_value()) return std::any_cast<Typed&>(cached).second;
     auto& [all, list] = cached.emplace<Typed>();
-    for (AnyRow& row : episodes(type.name)) {
+    std::vector<AnyRow> untyped = episodes(type.name);
+    all.reserve(untyped.size());
+    for (AnyRow& row : untyped) {
       row.names_group = requires { T::named_by_group; };
       row.numbers_partition = requires { T::numbered_by_partition; };
       row.numbers_route = requires { T::numbered_by_route; };
       row.lists_clients = requires { &T::clients; };
       all.push_back({row, load<T>(*row.saved)});
     }
+    list.reserve(all.size());
     for (const Row<T>& row : all) list.push_back(&row);
     return list;
   }

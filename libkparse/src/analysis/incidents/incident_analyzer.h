@@ -27,7 +27,28 @@ class IncidentAnalyzer final : public Analyzer {
   }
 
   void snapshot(Summary& summary) const override {
-    Log copy = log_;
+    auto& signals = summary.observations.emplace(changed_signals(true)).signals;
+    for (const auto& [name, signal] : log_.observations.signals) signals.try_emplace(name, signal);
+  }
+
+  /// Calls `use()` while `summary` has the observations so far, without copying the whole history. They are not fit
+  /// for a merge. If it throws, this object must get no further events.
+  void lend_snapshot(Summary& summary, const auto& use) {
+    auto& signals = summary.observations.emplace(changed_signals(false)).signals;
+    std::vector<decltype(signals.begin())> changed;
+    for (auto signal = signals.begin(); signal != signals.end(); ++signal) changed.push_back(signal);
+    // Moving the nodes keeps the addresses that the trackers have.
+    signals.merge(log_.observations.signals);
+    use();
+    for (const auto signal : changed) signals.erase(signal);
+    log_.observations.signals.merge(signals);
+  }
+
+ private:
+  /// The observations so far, without the signals that are just as in the log.
+  [[nodiscard]] Observations changed_signals(bool may_be_merged) const {
+    Log copy = log_.draft();
+    copy.may_be_merged = may_be_merged;
     copy.observations.last = model_.part<model::Connections>().now;
     merge_limits(copy.observations.limits, limits_of(model_));
     for (const auto& tracker : trackers_) tracker->add_unfinished(copy);
@@ -37,10 +58,9 @@ class IncidentAnalyzer final : public Analyzer {
       copy.extend(signals::given_start, Subject(), start, start)->times = 1;
     }
     copy.name_clusters(model_.part<model::Brokers>());
-    summary.observations = std::move(copy.observations);
+    return std::move(copy.observations);
   }
 
- private:
   Model& model_;
   std::optional<std::int64_t> from_ns_;
   Log log_;

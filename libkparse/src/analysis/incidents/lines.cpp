@@ -11,9 +11,15 @@ Participants::Participants(const Facts& known, const AnyRows& rows) : facts(know
   const AnyRow all = joined(rows);
   first = all.first;
   last = all.last;
+  const auto names_of = [](const AnyRow* row) {
+    return std::tuple(row->subject, row->names_group, row->numbers_partition, row->numbers_route, row->lists_clients);
+  };
+  const AnyRow* previous = nullptr;
   for (const AnyRow* row : rows) {
     const Subject& subject = *row->subject;
     open = open || row->open;
+    if (previous != nullptr && !row->lists_clients && names_of(row) == names_of(previous)) continue;
+    previous = row;
     if (!subject.host.empty()) hosts.insert(subject.host);
     if (row->lists_clients) {
       clients.insert(row->saved->clients.items().begin(), row->saved->clients.items().end());

@@ -62,7 +62,12 @@ void join(Episode& episode, const Episode& later) {
 
 AnyTrack Log::find_track(std::string_view name, Subject&& subject, Track&& empty) {
   auto named = observations.signals.find(name);
-  if (named == observations.signals.end()) named = observations.signals.emplace(name, Signal()).first;
+  if (named == observations.signals.end()) {
+    named = observations.signals.emplace(name, Signal()).first;
+    if (base_ != nullptr)
+      if (const auto old = base_->observations.signals.find(name); old != base_->observations.signals.end())
+        named->second = old->second;
+  }
   Signal& signal = named->second;
   auto found = signal.tracks.lower_bound(subject);
   if (found == signal.tracks.end() || found->first != subject) {
@@ -75,8 +80,25 @@ AnyTrack Log::find_track(std::string_view name, Subject&& subject, Track&& empty
   return {&signal, &found->second, hold};
 }
 
+Log Log::draft() const {
+  Log log;
+  log.observations = {{}, observations.last, observations.filtered, observations.limits, observations.max_lag_ns};
+  log.base_ = this;
+  log.track_limit_ = track_limit_;
+  log.episode_limit_ = episode_limit_;
+  log.episodes_ = episodes_;
+  return log;
+}
+
 void Log::name_clusters(const model::Brokers& brokers) {
+  const auto has_clusters = [](const Signal& signal) {
+    return std::ranges::any_of(signal.tracks, [](const auto& track) { return !track.first.cluster.empty(); });
+  };
+  if (base_ != nullptr)
+    for (const auto& [name, signal] : base_->observations.signals)
+      if (has_clusters(signal)) observations.signals.try_emplace(name, signal);
   for (auto& [name, signal] : observations.signals) {
+    if (!has_clusters(signal)) continue;
     for (auto unnamed = std::exchange(signal.tracks, {}); !unnamed.empty();) {
       auto track = unnamed.extract(unnamed.begin());
       if (std::string& cluster = track.key().cluster; !cluster.empty())

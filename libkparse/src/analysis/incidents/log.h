@@ -77,6 +77,10 @@ class Log {
     join(extend_episode(track(type, std::move(subject)), row.first, row.last), episode);
   }
 
+  /// A log for further episodes that leaves this one unchanged. It has only the signals that it has had to copy and
+  /// change, and refers to this log for the others.
+  [[nodiscard]] Log draft() const;
+
   /// Call it once, after the last episode.
   void name_clusters(const model::Brokers& brokers);
 
@@ -85,12 +89,14 @@ class Log {
   void expire(model::Expiry& expiry);
 
   Observations observations;
+  bool may_be_merged = true;  ///< Otherwise it needs nothing that matters only beside other captures.
 
  private:
   AnyTrack find_track(std::string_view name, Subject&& subject, Track&& empty);
   Episode& extend_episode(const AnyTrack& slot, const Stamp& from, const Stamp& to);
   Episode& begin_episode(const AnyTrack& slot, const Stamp& from, const Stamp& to);
 
+  const Log* base_ = nullptr;  ///< Of a draft.
   std::size_t track_limit_, episode_limit_;
   bool expires_;
   std::unordered_map<const Track*, std::shared_ptr<const void>> holds_;

@@ -58,8 +58,12 @@ Parties parties_of(const ReaderState& reader) {
 }  // namespace
 
 Verdict list_events(const Summary& summary) {
-  const Summary& judged = judged_summary(summary);
-  Facts facts(judged, summary.observations.value().max_lag_ns);
+  Facts facts(judged_summary(summary), summary.observations.value().max_lag_ns);
+  return list_events(summary, facts);
+}
+
+Verdict list_events(const Summary& summary, Facts& facts) {
+  const Summary& judged = facts.summary();
   const bool is_extract = extract_mark::of_inputs(judged.run).selected;
   Verdict verdict;
   verdict.several_clusters = facts.clusters().size() > 1;

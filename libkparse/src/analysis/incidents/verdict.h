@@ -24,5 +24,7 @@ struct Verdict : Incidents {
 
 /// The summary must have observations. Throws std::bad_alloc.
 [[nodiscard]] Verdict list_events(const Summary& summary);
+/// The same, for a caller that needs the facts too. They must be those of judged_summary().
+[[nodiscard]] Verdict list_events(const Summary& summary, Facts& facts);
 
 }  // namespace kparse::analysis::incidents

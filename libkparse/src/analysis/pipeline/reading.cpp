@@ -155,11 +155,12 @@ RunStats Reading::stats(const PacketSource* source) const {
     const Drops drops = options_.live->drops();
     s.drops = {drops.by_kernel - earlier_drops_.by_kernel, drops.by_analysis - earlier_drops_.by_analysis};
   }
-  s.inputs = fed_.empty() ? reader_.timeline().files_so_far() : fed_;
-  s.clocks = reader_.timeline().clocks();
-  if (source != nullptr && !source->inputs().empty()) {
-    s.inputs.assign(source->inputs().begin(), source->inputs().end());
+  if (const auto given = source != nullptr ? source->inputs() : std::span<const capture::FileInfo>(); !given.empty()) {
+    s.inputs.assign(given.begin(), given.end());
     s.clocks.assign(source->clocks().begin(), source->clocks().end());
+  } else {
+    s.inputs = fed_.empty() ? reader_.timeline().files_so_far() : fed_;
+    s.clocks = reader_.timeline().clocks();
   }
   s.tcp = reader_.tcp_stats();
   s.not_tcp = reader_.stats().other;

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "analysis/report/closed_clients.h"
 #include "analysis/report/report.h"
 
 #include <algorithm>
@@ -13,14 +14,8 @@ namespace kparse::analysis::report {
 
 std::set<std::string, std::less<>> controllers_of(const Rows<ClientRow>& clients) {
   std::set<std::string, std::less<>> controllers;
-  for (const auto& [key, client] : clients.by_key) {
-    const auto apis = client.calls.by_api();
-    const bool to_controller = client.identity.name.id.starts_with("raft-client-") || apis.contains(api_key::broker_heartbeat) ||
-                               apis.contains(api_key::broker_registration) || apis.contains(api_key::controller_registration);
-    // An application may happen to use the same client id as a broker.
-    if (to_controller && !apis.contains(api_key::metadata) && !apis.contains(api_key::produce))
-      controllers.insert(client.servers.items().begin(), client.servers.items().end());
-  }
+  for (const auto& [key, client] : clients.by_key)
+    if (uses_controller(client)) controllers.insert(client.servers.items().begin(), client.servers.items().end());
   return controllers;
 }
 

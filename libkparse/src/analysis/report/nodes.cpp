@@ -109,7 +109,8 @@ void Nodes::find_crowded_hosts(const Traffic& traffic, NodeClues& clues) {
     if ((foreign_port && listed.contains(*on_host.begin())) || (clusters_.contains(host) && clusters_.at(host).empty()))
       crowded_.emplace(host);
   }
-  // A client uses one listener of each broker, so two ports of a host lead it to two brokers.
+  // A client uses one listener of each broker, so two ports of a host lead it to two brokers. ClosedClients must know
+  // what is read of a client here.
   for (const auto& [key, client] : traffic.clients.by_key) {
     std::set<std::string_view> hosts;
     for (const std::string& address : client.servers.items())

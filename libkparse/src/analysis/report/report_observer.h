@@ -42,9 +42,11 @@ class ReportObserver final : public Analyzer, RoutineObserver {
   /// The totals so far.
   [[nodiscard]] const Seen& seen() const noexcept { return data_.seen; }
 
-  /// For a run that needs only the present brokers. Empties those tables of closed connections and of advertised
-  /// addresses that are filling up.
+  /// For a run that needs only the present brokers. Empties those tables of servers and of advertised addresses that
+  /// are filling up.
   void forget_past();
+  /// Removes the clients of closed connections, which later snapshots then lack.
+  [[nodiscard]] Rows<ClientRow> take_clients();
 
   void snapshot(Summary&) const override;
   void finish(Summary&) override;

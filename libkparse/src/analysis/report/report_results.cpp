@@ -18,8 +18,11 @@ void ReportObserver::snapshot(Summary& summary) const {
   traffic.seen.conversations = summary.run.connections.all;  // Open ones without Kafka messages have no state here.
 }
 
+Rows<ClientRow> ReportObserver::take_clients() {
+  return std::exchange(data_.clients, ClientTable(data_.budget)).take();
+}
+
 void ReportObserver::forget_past() {
-  if (data_.clients.is_filling()) data_.clients = ClientTable(data_.budget);
   if (data_.servers.is_filling()) data_.servers = ServerTable(data_.budget);
   if (data_.endpoints.is_filling()) data_.endpoints = EndpointTable(data_.budget);
   brokers_ = {};

@@ -23,12 +23,17 @@ class Watcher final : public Tracker, public Observer {
 
   void add_unfinished(Log& copy) const override {
     const auto clusters = static_cast<std::uint32_t>(seen_.brokers().cluster_count());
+    // With only one cluster there is nothing to place, and any client shows its id.
+    const bool needs_all = copy.may_be_merged || clusters > 1;
+    bool added = false;
     seen_.clients().each([&](const Client& client) {
+      if (added && !needs_all) return;
       for (std::uint32_t cluster = 0; cluster < clusters; ++cluster) {
         const bool works_there = client.works != UINT64_MAX && (client.works & model::cluster_bit(cluster)) != 0;
-        if (works_there || client.cluster == cluster)
-          copy.extend(uses, {.client_id = client.id, .host = client.host, .cluster = in_cluster(cluster)}, seen_.now,
-                      seen_.now);
+        if (!works_there && client.cluster != cluster) continue;
+        copy.extend(uses, {.client_id = client.id, .host = client.host, .cluster = in_cluster(cluster)}, seen_.now,
+                    seen_.now);
+        added = true;
       }
     });
   }
