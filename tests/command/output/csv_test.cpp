@@ -33,8 +33,18 @@ TEST(CsvTest, QuotesAsRfc4180Says) {
             "plain,\"a,b\",\"say \"\"hi\"\"\",\"two\nlines\",\r\n-5,2.5,,\r\n");
 }
 
+/// Without its line end.
+std::string one_row(const std::function<void(Csv&)>& write) {
+  const std::string line = written([&write](Csv& csv) {
+    write(csv);
+    csv.end_row();
+  });
+  EXPECT_TRUE(line.ends_with("\r\n")) << line;
+  return line.substr(0, line.size() - 2);
+}
+
 std::string second_cell(std::string_view text) {
-  return written([text](Csv& csv) { csv.empty().text(text); }).substr(1);
+  return one_row([text](Csv& csv) { csv.empty().text(text); }).substr(1);
 }
 
 TEST(CsvTest, TextIsNeverAFormula) {
@@ -48,12 +58,12 @@ TEST(CsvTest, ANumberIsNoFormula) {
   for (const char* text : {"-12.5", "+1", "-0", "-1e5", "-1.5E-3", "-.5", "-5.", " -1"})
     EXPECT_EQ(second_cell(text), text);
   // With a decimal comma and no semicolon, the unmarked line would be the formula -1,1+1.
-  EXPECT_EQ(written([](Csv& csv) { csv.text("-1").text("1+1"); }), "\"'-1\",1+1");
+  EXPECT_EQ(one_row([](Csv& csv) { csv.text("-1").text("1+1"); }), "\"'-1\",1+1");
 }
 
 // A spreadsheet that splits at semicolons takes the quote after a comma for text.
 TEST(CsvTest, NoFormulaFollowsASemicolonOrALineBreak) {
-  const auto cell = [](const char* text) { return written([text](Csv& csv) { csv.text(text); }); };
+  const auto cell = [](const char* text) { return one_row([text](Csv& csv) { csv.text(text); }); };
   EXPECT_EQ(cell("a;b"), "\"a;b\"");
   EXPECT_EQ(cell("a;=1+1;"), "\"a;'=1+1;\"");
   EXPECT_EQ(cell(";+A1;-1+2;@x"), "\";'+A1;'-1+2;'@x\"");

@@ -3,8 +3,12 @@
 #pragma once
 
 #include <concepts>
-#include <string>
+#include <cstdint>
 #include <string_view>
+#include <utility>
+
+#include "base/wire/decimal.h"
+#include "kparse/json.h"
 
 namespace kparse::analysis {
 
@@ -22,19 +26,31 @@ class Csv {
   Csv& text(std::string_view);
   template <std::integral T>
   Csv& number(T value) {
-    return raw(std::to_string(value));
+    using Wide = std::conditional_t<std::signed_integral<T>, std::int64_t, std::uint64_t>;
+    row_.commit(write_decimal(begin_cell(decimal_room), Wide{value}));
+    return *this;
   }
   Csv& number(double);
   /// A cell without value.
-  Csv& empty() { return raw({}); }
+  Csv& empty() {
+    row_.commit(begin_cell(0));
+    return *this;
+  }
+  /// Nothing of a row is written before this.
   void end_row();
 
  private:
-  Csv& raw(std::string_view);
+  /// Returns the place for a cell of up to `size` bytes.
+  char* begin_cell(std::size_t size) {
+    char* const at = row_.reserve(size + 1);
+    if (at == nullptr) throw_no_memory();
+    *at = ',';
+    return at + (std::exchange(first_, false) ? 0 : 1);
+  }
 
   Output& out_;
   const bool terminal_;
-  std::string cell_;
+  JsonWriter row_;  ///< Used only as a buffer.
   bool first_ = true;
 };
 
