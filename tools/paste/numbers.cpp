@@ -25,7 +25,7 @@ bool each_number(std::string_view text, Visit visit) {
   static constexpr CharacterSet separators(" \t\n,:;-_.|");
   for (bool first = true;; first = false) {
     const std::string_view gap = take_while(text, [](char c) { return separators(c); });
-    if (gap.size() > 1 && std::ranges::search_n(gap, 2, '.')) return false;
+    if (gap.size() > 1 && std::search_n(gap.begin(), gap.end(), 2, '.') != gap.end()) return false;
     if (text.empty()) return true;
     if (text[0] == '(' && take_prefix(text, "(byte)")) continue;
     NumberToken token;

@@ -5,6 +5,7 @@
 #include <google/protobuf/util/json_util.h>
 
 #include <algorithm>
+#include <span>
 #include <tuple>
 #include <utility>
 
@@ -192,8 +193,9 @@ class ProtoJsonWriter {
 
   [[nodiscard]] Run run_of(const MessageField& field, Run own) const {
     const auto* const all = stack_.data();
-    const auto found = std::ranges::equal_range(all + own.begin, all + own.end, &field, {}, &Occurrence::field);
-    return {static_cast<std::size_t>(found.begin() - all), static_cast<std::size_t>(found.end() - all)};
+    const auto* const first = std::ranges::lower_bound(all + own.begin, all + own.end, &field, {}, &Occurrence::field);
+    const auto* const last = std::ranges::upper_bound(first, all + own.end, &field, {}, &Occurrence::field);
+    return {static_cast<std::size_t>(first - all), static_cast<std::size_t>(last - all)};
   }
   /// The value of a singular field, or its default.
   [[nodiscard]] Occurrence last_of(Run run) const { return run.empty() ? Occurrence() : stack_[run.end - 1]; }
