@@ -7,7 +7,7 @@ from collections.abc import Callable
 from pathlib import Path
 from struct import pack
 
-from batches import SECOND, Header, batch, prefixed, record, xerial
+from batches import MS, SECOND, Header, batch, prefixed, record, xerial
 from kit.encoding import sized, string, varint
 from kit.wire import array
 from network import Network, ProxyNetwork, TlsNetwork, Topic
@@ -164,6 +164,92 @@ def lossy(net: Network, n: int) -> None:
     usual(net, n)
 
 
+def topics(net: Network, n: int) -> None:
+    """1,000 topics on one pair of connections, each written, read and committed twice"""
+    topic = Topic(net)
+    member = topic.join(topic.consumer, "topics")
+    for b in range(2 * n):
+        topic.name, topic.ends = string(f"orders-{b % n}"), [b // n]
+        topic.metadata(topic.producer)
+        topic.deliver(usual_records(b, 1))
+        topic.commit(topic.consumer, member)
+
+
+def teams(net: Network, n: int) -> None:
+    """1,000 groups that each read the same partition on a connection of their own"""
+    topic = Topic(net)
+    members = [(c := net.connect(f"team-{g}"), topic.join(c, f"team-{g}")) for g in range(n)]
+    for b in range(2 * n):
+        topic.consumer, member = members[b % n]
+        topic.deliver(usual_records(b, 1))
+        topic.commit(topic.consumer, member)
+
+
+def brokers(net: Network, n: int) -> None:
+    """300 servers of as many clusters"""
+    for b in range(n * 3 // 10):
+        net.broker = (f"10.9.{b // 200}.{b % 200 + 1}", 9092)
+        topic = Topic(net, f"orders-{b}")
+        for i in range(3):
+            topic.deliver(usual_records(3 * b + i, 1))
+
+
+def broken(net: Network, n: int) -> None:
+    """one Produce request with a damaged batch for each of 1,000 partitions"""
+    start = b"\0\0\0" + prefixed(b"key") + prefixed(document(0))
+    Topic(net, partitions=n).produce(
+        [batch(prefixed(start + pack(">i", 1) + prefixed(b"tenant") + prefixed(b"t1")), 1, net.now)] * n
+    )
+
+
+def backlog(net: Network, n: int) -> None:
+    """2,000 requests on one connection before the first response"""
+    topic = Topic(net)
+    sender, first = topic.producer, topic.producer.correlation + 1
+    for r in range(2 * n):
+        data = array([topic.name + array([bytes(4) + sized(bytes(8) + batch(usual_records(r, 1)[0], 1, net.now))])])
+        sender.send(0, sized(pack(">hhi", 0, 7, first + r) + sender.client_id + pack(">hhi", -1, -1, 30000) + data))
+    net.now += MS
+    for r in range(2 * n):
+        result = array([topic.name + array([pack(">ihqqq", 0, 0, r, -1, 0)])]) + bytes(4)
+        sender.send(1, sized(pack(">i", first + r) + result))
+
+
+def readers(net: Network, n: int) -> None:
+    """2,000 consumers with their own client ids, which each read one record and leave"""
+    topic = Topic(net)
+    for c in range(2 * n):
+        topic.consumer = net.connect(f"reader-{c}")
+        topic.deliver(usual_records(c, 1))
+        topic.consumer.close()
+
+
+def copier(net: Network, n: int) -> None:
+    """1,000 records with 100 headers, which one host reads and writes to another topic, at times without a header"""
+    source, target = Topic(net), Topic(net, "copies")
+    target.producer, pairs = source.consumer, [(b"x-app-field-%d" % h, b"value-%d" % h) for h in range(100)]
+    for b in range(n // 5):
+        now = net.now
+        for topic, kept in ((source, pairs), (target, pairs[b % 2 :])):
+            rows = [record(i, b"key-%d" % (5 * b + i), document(5 * b + i), kept) for i in range(5)]
+            topic.deliver_batches([batch(b"".join(rows), 5, now)])
+
+
+def baggage(net: Network, n: int) -> None:
+    """four records with a traceparent and 2,000 CloudEvents attributes; the attributes grow"""
+    topic = Topic(net)
+    needed = [(b"ce_" + name, b"1.0") for name in (b"specversion", b"id", b"source", b"type")]
+    for b in range(4):
+        topic.deliver([record(0, b"key", document(b), needed + [(b"ce_x%d" % h, b"v") for h in range(2 * n)])])
+
+
+def prose(net: Network, n: int) -> None:
+    """10,000 values with accents, line breaks, semicolons and backslashes"""
+    topic, value = Topic(net), '{"text":"Grüße; \\"à bientôt\\"",\n "path":"C:\\\\orders"}'.encode() * 4
+    for b in range(n // 2):
+        topic.deliver([record(i, b"key-%d" % (20 * b + i), value) for i in range(20)])
+
+
 AVRO = {"name": "sku", "type": "string"}, {"name": "count", "type": "long"}
 SCHEMAS = {
     "1.avsc": json.dumps({"type": "array", "items": {"type": "record", "name": "Item", "fields": AVRO}}),
@@ -205,6 +291,15 @@ GENERAL = (
     mistaken,
     swapped,
     lossy,
+    topics,
+    teams,
+    brokers,
+    broken,
+    backlog,
+    readers,
+    copier,
+    baggage,
+    prose,
 )
 SHAPES: dict[str, Callable[[Network, int], None]] = {f.__name__: f for f in (*GENERAL, avro, protobuf)}
 

@@ -4,10 +4,10 @@
 #include <utility>
 #include <vector>
 
-#include <absl/container/flat_hash_map.h>
 #include <fmt/format.h>
 
 #include "analysis/render/short_escapes.h"
+#include "base/support/hash_table.h"
 #include "protocol/schema/credentials.h"
 
 namespace kparse::analysis {
@@ -69,7 +69,8 @@ class NamedFields {
     for (std::size_t i = 0; i < std::min(all_.size(), few); ++i)
       if (all_[i].name == name) return all_[i];
     if (all_.empty()) all_.reserve(few);
-    const std::size_t at = all_.size() < few ? all_.size() : later_.try_emplace(std::string(name), all_.size()).first->second;
+    std::size_t at = all_.size();
+    if (at >= few) at = later_.insert({std::string(name), at}).first->second;
     if (at == all_.size()) all_.push_back({std::string(name)});
     return all_[at];
   }
@@ -77,7 +78,7 @@ class NamedFields {
 
  private:
   std::vector<NamedField> all_;
-  absl::flat_hash_map<std::string, std::size_t> later_;
+  capture::HashMap<std::string, std::size_t> later_;
 };
 
 /// Keeps fields as JSON, those of one name together.

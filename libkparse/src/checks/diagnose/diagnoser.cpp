@@ -407,12 +407,6 @@ Diagnosis Diagnoser::unframed(const NotAFrame& bytes, MessageBytes due) {
   return message(due);
 }
 
-std::vector<Mistake> Diagnosis::located_mistakes() const {
-  std::vector<Mistake> located = mistakes;
-  if (locate_first) locate_first(located.front());
-  return located;
-}
-
 Diagnosis Diagnoser::batch(const BatchBytes& input, const Batch* batch, const Error& error) {
   const bool unopened = error.code == Code::tooLarge || error.code == Code::tooDense || error.code == Code::redacted;
   if (unopened || (batch != nullptr && batch->draft)) return {};

@@ -38,6 +38,12 @@ std::string excerpt_text(const Mistake& m) {
 
 namespace diagnose {
 
+std::vector<Mistake> Diagnosis::located_mistakes() const {
+  std::vector<Mistake> located = mistakes;
+  if (locate_first) locate_first(located.front());
+  return located;
+}
+
 std::string Diagnosis::subject() const {
   if (message == nullptr) return "Batch";
   const bool response = message->kind == Kind::response;
