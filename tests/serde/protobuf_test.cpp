@@ -64,6 +64,13 @@ TEST_F(Protobuf, Numbers) {
   EXPECT_TRUE(reason("00  32 03 000000", ValueProblem::mismatch).ends_with("a packed field or a group is broken"));
 }
 
+TEST_F(Protobuf, ATagOrALengthHasAtMostFiveBytes) {
+  proto3("message M { int32 a = 1; string b = 2; }");
+  EXPECT_EQ(hex("00  8880808000 01  12 8180808000 61"), R"({"a":1,"b":"a"})");
+  for (const char* padded : {"00  888080808000 01", "00  12 818080808000 61"})
+    EXPECT_TRUE(reason(padded, ValueProblem::mismatch).ends_with("is broken")) << padded;
+}
+
 TEST_F(Protobuf, MessagesMergeAndTheLastOfAOneofWins) {
   proto3("message M { M m = 1; repeated int32 r = 2; oneof o { int32 n = 3; M x = 4; } }");
   EXPECT_EQ(hex("00  0a 02 10 01  10 05  0a 04 10 02 18 07"), R"({"m":{"r":[1,2],"n":7},"r":[5]})");

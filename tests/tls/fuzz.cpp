@@ -6,6 +6,7 @@
 
 #include "kparse/tls.h"
 #include "support.h"
+#include "tls/handshake.h"
 
 namespace kparse::fuzz {
 
@@ -66,6 +67,10 @@ void records(Bytes input) {
     spent += 600;
   }
   talk.finish();
+}
+
+void certificate(Bytes input) {
+  for (const bool tls13 : {false, true}) (void)tls::read_certificate(input, tls13);
 }
 
 void key_log(Bytes input) {

@@ -12,5 +12,7 @@ void records(Bytes);
 void boundaries(Bytes);
 /// Lines of a key log.
 void key_log(Bytes);
+/// The body of a Certificate message.
+void certificate(Bytes);
 
 }  // namespace kparse::fuzz

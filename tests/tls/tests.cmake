@@ -14,7 +14,7 @@ kparse_script_test(tls_without_handshake without_handshake.py ${PROJECT_SOURCE_D
 
 # See tests/robustness/fuzz/run.sh.
 if(KPARSE_FUZZ)
-  foreach(target records key_log boundaries)
+  foreach(target records key_log boundaries certificate)
     add_executable(fuzz_tls_${target} ${PROJECT_SOURCE_DIR}/tests/robustness/fuzz/fuzz_main.cpp ${CMAKE_CURRENT_LIST_DIR}/fuzz.cpp ${CMAKE_CURRENT_LIST_DIR}/support.cpp
       ${CMAKE_CURRENT_LIST_DIR}/fuzz_boundaries.cpp)
     set_target_properties(fuzz_tls_${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)

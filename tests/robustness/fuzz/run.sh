@@ -16,7 +16,7 @@ if [ "${1-}" = --keep ]; then keep=1; shift; fi
 seconds=${1:?usage: tests/robustness/fuzz/run.sh [--keep] SECONDS [TARGET...]}
 shift
 targets=("$@")
-[ ${#targets[@]} -gt 0 ] || targets=(frames dialogue lint messages payloads records frame_records codecs capture_file packets segments encode craft settings summary saved_parts plugin pasted option_values containers fault_rules relay broker_settings producer_results avro_values protobuf_values json_values value_framings registry_traffic topic_list failure_facts log_segment mistakes redaction unmatched tls_records tls_key_log tls_boundaries)
+[ ${#targets[@]} -gt 0 ] || targets=(frames dialogue lint messages payloads records frame_records codecs capture_file packets segments encode craft settings summary saved_parts plugin pasted option_values containers fault_rules relay broker_settings producer_results avro_values protobuf_values json_values value_framings registry_traffic topic_list failure_facts log_segment mistakes redaction unmatched tls_records tls_key_log tls_boundaries tls_certificate)
 jobs=$(cmake -P tools/cmake/jobs.cmake)
 build=${KPARSE_FUZZ_BUILD-}
 if [ -z "$build" ]; then

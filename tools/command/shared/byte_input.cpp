@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "kparse/convert.h"
+#include "platform/files.h"
 
 namespace kparse::cli {
 
@@ -15,13 +16,12 @@ InputFile open_input(const std::string& path) {
 
 bool read_all(std::FILE* f, std::string& to) {
   char block[65536];
-  to.append(block, std::fread(block, 1, sizeof block, f));
-  // Growing step by step would take up to twice the memory. A pipe has no position.
-  if (const long at = to.size() >= sizeof block ? std::ftell(f) : -1; at > 0 && std::fseek(f, 0, SEEK_END) == 0) {
-    to.reserve(to.size() + static_cast<std::size_t>(std::max(std::ftell(f) - at, 0L)));
-    if (std::fseek(f, at, SEEK_SET) != 0) return false;
-  }
-  while (std::feof(f) == 0 && std::ferror(f) == 0) to.append(block, std::fread(block, 1, sizeof block, f));
+  // Growing step by step would take up to twice the memory.
+  if (const auto status = platform::status_of(fileno(f)); status.kind == platform::FileKind::regular)
+    to.reserve(to.size() + static_cast<std::size_t>(status.size));
+  do {
+    to.append(block, std::fread(block, 1, sizeof block, f));
+  } while (std::feof(f) == 0 && std::ferror(f) == 0);
   return std::ferror(f) == 0;
 }
 

@@ -70,7 +70,8 @@ class Tracker {
 /// single connections, and runs the others again on the saved events.
 enum class Scope : std::uint8_t {
   connection,
-  server,   ///< All connections of a server, with their TCP segments.
+  path,     ///< All segments between one host and one server. A shard mostly has them: see parts::may_span_shards().
+  server,   ///< All connections of a server, with the TCP segments that parts::SegmentPattern describes.
   cluster,  ///< All connections, but only what parts::ChangeRecorder saves of them.
 };
 

@@ -59,7 +59,7 @@ void Recorder::on_segment(const ConversationInfo& c, const SegmentSeen& segment)
     return;
   omitted_.reset();
   const bool is_ordinary =
-      known != nullptr && known->decoded && segment.filtered == filtered_ && known->segments.is_ordinary(segment);
+      known != nullptr && known->abridged && segment.filtered == filtered_ && known->segments.is_ordinary(segment);
   const NextSegment next{segment.direction == 1, segment.length};
   if (is_ordinary && segment.length == 0) {
     omitted_.emplace(Step{now_, c.number}, next);
@@ -88,7 +88,9 @@ void Recorder::on_tls_record(const ConversationInfo& c, const TlsRecordSeen& rec
 void Recorder::on_conversation(const ConversationInfo& c) {
   step(c, SpeaksKafka{});
   if (c.tls != nullptr && !c.tls->sni.empty()) add(ServerName{c.tls->sni});
-  if (in_step_) current_->followed = current_->decoded = true;
+  if (!in_step_) return;
+  current_->followed = true;
+  current_->abridged = !may_span_shards(c.server);
 }
 
 void Recorder::on_other(const ConversationInfo& c, Side /*from*/, std::string_view what, Stamp /*at*/) {

@@ -79,7 +79,7 @@ class Recorder final : public Observer {
   struct Logged {
     Ends ends;              ///< Its views are only compared by address.
     bool followed = false;  ///< It carries Kafka or TLS.
-    bool decoded = false;   ///< It carries Kafka, so nothing is estimated from its segments.
+    bool abridged = false;  ///< See SegmentPattern. Never for undecrypted TLS, whose estimates need every segment.
     bool replica = false;
     SegmentPattern segments;
   };

@@ -14,7 +14,9 @@
 #include "analysis/groups/group_observer.h"
 #include "analysis/incidents/context/identities.h"
 #include "analysis/incidents/earlier_releases.h"
+#include "analysis/incidents/facts.h"
 #include "analysis/saved/events.h"
+#include "analysis/saved/segment_pattern.h"
 #include "analysis/timeline/buckets.h"
 #include "analysis/timeline/partition_tracker.h"
 #include "analysis/transactions/txn_observer.h"
@@ -73,6 +75,18 @@ void replace_partitions(timeline::Timeline& timeline, timeline::Timeline replaye
 
 using incidents::Scope;
 
+bool has_split_path(const incidents::Observations& observations) {
+  const auto is_split = [](const auto& track) { return may_span_shards(track.first.server); };
+  for (const incidents::TrackerType* type : incidents::tracker_types) {
+    if (type->scope != Scope::path) continue;
+    for (const std::string_view name : type->signals) {
+      const auto signal = observations.signals.find(name);
+      if (signal != observations.signals.end() && std::ranges::any_of(signal->second.tracks, is_split)) return true;
+    }
+  }
+  return false;
+}
+
 /// What every replay needs, and its trackers.
 struct Analysis {
   Analysis(const RunStats& run, const model::Placement& placement)
@@ -81,10 +95,27 @@ struct Analysis {
     model.part<model::Brokers>().start_from(placement);
   }
 
-  void add_trackers(Scope scope, const incidents::Observations& observations) {
-    if (scope == Scope::server) model.part<model::Brokers>().set_given_ports(incidents::given_ports(observations));
+  void add_trackers(Scope scope) {
     for (const incidents::TrackerType* type : incidents::tracker_types)
       if (type->scope == scope) trackers.emplace_back(type, type->start(model, log));
+  }
+  void add_server_trackers(const Summary& summary) {
+    const incidents::Observations& observations = summary.observations.value();
+    model.part<model::Brokers>().set_given_ports(incidents::given_ports(observations));
+    add_trackers(Scope::server);
+    // Releases before 0.8.0 measured paths in another way, and logged every segment.
+    replays_all_paths = incidents::coverage_count(summary, "summaries with paths") == 0;
+    if (replays_all_paths || has_split_path(observations)) add_trackers(Scope::path);
+  }
+  /// Keeps what the shards measured of the other paths, because their logs are abridged.
+  void keep_whole_paths(std::string_view name, incidents::Observations& observations) {
+    if (name.empty()) return;
+    const auto measured = observations.signals.find(name);
+    auto& tracks = log.observations.signals[std::string(name)].tracks;
+    std::erase_if(tracks, [](const auto& track) { return !may_span_shards(track.first.server); });
+    if (measured == observations.signals.end()) return;
+    for (auto& [subject, track] : measured->second.tracks)
+      if (!may_span_shards(subject.server)) tracks.emplace(subject, std::move(track));
   }
   void replace_signals(incidents::Observations& observations) {
     traffic.advance(observations.last);
@@ -92,6 +123,7 @@ struct Analysis {
     log.name_clusters(traffic.brokers());
     for (const auto& [type, tracker] : trackers) {
       for (const std::string_view name : type->signals) {
+        if (type->scope == Scope::path && !replays_all_paths) keep_whole_paths(name, observations);
         observations.signals.erase(std::string(name));
         // The signals of a kind begin with its id.
         for (const incidents::Kind* kind : incidents::kinds)
@@ -108,6 +140,7 @@ struct Analysis {
   model::Connections& traffic = model.part<model::Connections>();
   incidents::Log log{model.budget()};
   std::vector<std::pair<const incidents::TrackerType*, std::unique_ptr<incidents::Tracker>>> trackers;
+  bool replays_all_paths = false;
 };
 
 /// With several clusters, a first replay finds the cluster of each server.
@@ -126,7 +159,7 @@ model::Placement find_placement(const std::vector<EventLog>& logs, const Summary
 Status replay_servers(const std::vector<EventLog>& logs, Summary& summary, const std::atomic<bool>* stop) {
   Analysis a(summary.run, find_placement(logs, summary, stop));
   incidents::Observations& observations = summary.observations.value();
-  a.add_trackers(Scope::server, observations);
+  a.add_server_trackers(summary);
   return play(logs, a.cluster, a.model, nullptr, stop, [&] { a.replace_signals(observations); });
 }
 
@@ -136,8 +169,8 @@ Status replay(const std::vector<EventLog>& logs, const TopicNames& given, Summar
   const auto details = whole != nullptr ? std::make_unique<Details>(a.model) : nullptr;
   timeline::Timeline timeline;
   timeline::PartitionTracker partitions(a.model, timeline);
-  if (with_servers) a.add_trackers(Scope::server, summary.observations.value());
-  if (summary.observations) a.add_trackers(Scope::cluster, *summary.observations);
+  if (with_servers) a.add_server_trackers(summary);
+  if (summary.observations) a.add_trackers(Scope::cluster);
 
   for (const auto& [id, name] : given) a.cluster.learn_topic(id.data(), name);
   return play(logs, a.cluster, a.model, details ? &details->delays : nullptr, stop, [&] {

@@ -2,15 +2,21 @@
 // Predicts the next segments of a connection, so that a log has only the length of most, and no ordinary bare ACKs.
 //
 // A replay thus knows when data was sent, and every gap, retransmission, zero window, SYN, FIN and RST. It does not
-// know when data was acknowledged, or the size of an open window. A tracker that needs these cannot be replayed.
+// know when data was acknowledged, or the size of an open window. These are measured in the shard.
 #pragma once
 
 #include <algorithm>
 #include <array>
+#include <string_view>
 
 #include "analysis/saved/events.h"
+#include "model/network/ports.h"
 
 namespace kparse::analysis::parts {
+
+/// Whether the connections from one host to `server` may be in several shards, so that a log needs all their segments.
+/// ConnectionSplit may take such a port for the client's.
+[[nodiscard]] inline bool may_span_shards(std::string_view server) noexcept { return model::port_of(server) >= 32'768; }
 
 class SegmentPattern {
  public:

@@ -57,6 +57,16 @@ bool printable_utf8(std::string_view text) noexcept {
   return true;
 }
 
+bool is_utf8(std::string_view text) noexcept {
+  if (plain_utf8(text)) return true;
+  for (std::size_t at = 0; at < text.size();) {
+    const Utf8Piece piece = utf8_piece(text, at);
+    if (!piece.valid) return false;
+    at += piece.size;
+  }
+  return true;
+}
+
 bool printable_lines(std::string_view text) noexcept {
   for (auto begin = text.begin();; ++begin) {
     const auto end = std::find_if(begin, text.end(), [](char c) { return c == '\t' || c == '\n' || c == '\r'; });

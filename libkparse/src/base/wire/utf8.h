@@ -21,6 +21,9 @@ struct Utf8Piece {
 /// The piece at text[at]; `at` < text.size().
 [[nodiscard]] Utf8Piece utf8_piece(std::string_view text, std::size_t at) noexcept;
 
+/// Unlike plain_utf8(), it allows zero bytes.
+[[nodiscard]] bool is_utf8(std::string_view text) noexcept;
+
 /// Whether each piece between tabs and line breaks is printable_utf8().
 [[nodiscard]] bool printable_lines(std::string_view text) noexcept;
 

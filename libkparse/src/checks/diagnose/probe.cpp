@@ -30,15 +30,6 @@ bool fits_in(std::int64_t value, const Encoding& encoding) noexcept {
   return value >= -limit / 2 && value < limit;
 }
 
-bool is_utf8(std::string_view text) noexcept {
-  for (std::size_t at = 0; at < text.size();) {
-    const Utf8Piece piece = utf8_piece(text, at);
-    if (!piece.valid) return false;
-    at += piece.size;
-  }
-  return true;
-}
-
 /// Removes a header's key or value from the start of `bytes`. Returns its length, or nothing if it is not all there.
 std::optional<std::int64_t> skip_header_part(Bytes& bytes) noexcept {
   std::uint64_t bits = 0;

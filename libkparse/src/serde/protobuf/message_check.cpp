@@ -8,16 +8,15 @@ namespace kparse::serde {
 namespace {
 
 constexpr int most_message_depth = 60;
+constexpr std::size_t most_group_depth = 100;  ///< As in Protobuf's own parsers.
 
-/// Unlike plain_utf8(), it allows zero bytes.
-bool is_utf8(std::string_view text) noexcept {
-  if (plain_utf8(text)) return true;
-  for (std::size_t at = 0; at < text.size();) {
-    const Utf8Piece piece = utf8_piece(text, at);
-    if (!piece.valid) return false;
-    at += piece.size;
+/// Protobuf's parsers refuse a tag or a length of more than five bytes. `start` is where the field begins.
+bool has_padded_head(const std::uint8_t* start, const WireField& field) noexcept {
+  constexpr std::ptrdiff_t longest = 5;
+  const std::uint8_t* tag_end = start;
+  while (*tag_end++ >= 0x80) {
   }
-  return true;
+  return tag_end - start > longest || (field.type == WireField::sized && field.content.data() - tag_end > longest);
 }
 
 }  // namespace
@@ -45,6 +44,7 @@ void MessageCheck::walk(const MessageType& type, Bytes bytes, std::size_t offset
   int level = 0;                      // Negative after the end of a group that never began.
   for (Bytes rest = bytes; !rest.empty() && elements_ <= limits::elements; ++elements_) {
     const std::size_t at = offset + bytes.size() - rest.size();
+    const std::uint8_t* const start = rest.data();
     WireField wire;
     const char* const wrong = take_wire_field(rest, wire);
     const MessageField* const field = level == 0 ? type.find(wire.number) : nullptr;
@@ -55,6 +55,7 @@ void MessageCheck::walk(const MessageType& type, Bytes bytes, std::size_t offset
                std::to_string(at));
     level += (wire.type == WireField::group_start ? 1 : 0) - (wire.type == WireField::group_end ? 1 : 0);
     if (wire.type == WireField::group_start) groups.push_back(wire.number);
+    broken_ = broken_ || groups.size() > most_group_depth || has_padded_head(start, wire);
     if (wire.type == WireField::group_end) {
       broken_ = broken_ || groups.empty() || groups.back() != wire.number;
       if (!groups.empty()) groups.pop_back();

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Protobuf messages to ProtoJSON. An Any of an unknown type is written in base64.
 //
-// libprotobuf provides only the descriptors. Its dynamic messages and its JSON writer are ten times as slow, have no
-// limit on memory, and say neither where data is broken nor what the JSON leaves out.
+// libprotobuf provides the descriptors, and writes a FieldMask. Its dynamic messages and its JSON writer are ten times
+// as slow, have no limit on memory, and say neither where data is broken nor what the JSON leaves out.
 #pragma once
 
 #include "serde/protobuf/message_types.h"

@@ -19,6 +19,7 @@ class Watcher final : public Tracker {
     const std::pair<const char*, std::uint64_t> counts[] = {{"summaries", 1},
                                                             {"summaries with readers", 1},
                                                             {"summaries with missed offsets", 1},
+                                                            {"summaries with paths", 1},
                                                             {"consumer positions", positions_},
                                                             {"requests at the end", in_flight_},
                                                             {"responses at the start", orphans_},

@@ -77,7 +77,7 @@ Definition define() {
 
 }  // namespace
 
-const TrackerType tracker{start<Watcher>};
+const TrackerType tracker{start<Watcher>, Scope::path, {losses.name}};
 const Kind kind{
     "retransmissions",
     Basis::timing,

@@ -84,7 +84,7 @@ Definition define() {
 
 }  // namespace
 
-const TrackerType tracker{start<Watcher>};
+const TrackerType tracker{start<Watcher>, Scope::path, {levels.line.name, levels.failure.name}};
 const Kind kind{"slow-acks",
                 Basis::timing,
                 list,
