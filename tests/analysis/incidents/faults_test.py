@@ -83,6 +83,19 @@ def truncation(*leaders):
     return build
 
 
+def replaced_leader(moved):
+    """Broker 1 acknowledges writes until 40 s, although broker 2 leads from `moved` on and lacks the last ten."""
+
+    def build(traffic):
+        old, new = traffic.link(), traffic.link(broker=2)
+        traffic.link().cluster_id(0.2, "one")
+        for at in every(0.5):
+            (new if at > 40 else old).produce(at, round(at * 2) - 10 * (at > 40))
+        traffic.link(at=moved).metadata(moved + 0.1, leader=2)
+
+    return build
+
+
 def two_groups(traffic):
     broken, fine = traffic.link(), traffic.link(broker=2)
     for at in every(1):
@@ -310,6 +323,8 @@ case("first rebalance", join(3))
 # Logs.
 case("truncation", truncation(2, 1), {"! records-lost": EVENTS}, "continued at offset 51")
 case("without an election it may be a new topic", truncation())
+case("a replaced leader", replaced_leader(35), {"! records-lost": EVENTS}, "continued at offset 71")
+case("an election long before explains nothing", replaced_leader(5))
 case("one topic in two clusters", migration)
 case("retention", retention, {"! records-lost": APP, "! requests-refused": EVENTS}, "from 100 to 900")
 

@@ -127,6 +127,11 @@ class Link:
         )
         self.exchange(at, 3, 0, bytes(4), struct.pack(">i", len(hosts)) + brokers + topics)
 
+    def cluster_id(self, at, name):
+        """Metadata v2 without topics."""
+        brokers = [struct.pack(">i", n) + text(host_of(n)) + struct.pack(">ih", 9092, -1) for n in (1, 2, 3)]
+        self.exchange(at, 3, 2, bytes(4), struct.pack(">i", 3) + b"".join(brokers) + text(name) + bytes(8))
+
 
 def healthy_traffic():
     """A cluster's metadata and one steady producer, to which a test adds its fault."""

@@ -40,7 +40,7 @@ Participants::Participants(const Facts& known, const AnyRows& rows) : facts(know
 Participants::Participants(const Facts& known, const Finding& finding)
     : facts(known),
       first(finding.places.front()),
-      last(finding.count > finding.places.size() ? first : finding.places.back()) {
+      last(finding.count > finding.places.size() ? first : std::ranges::max(finding.places, earlier)) {
   const std::string host(host_of(finding.proxied.empty() ? finding.client : finding.proxied));
   if (!host.empty()) {
     hosts.insert(host);

@@ -130,9 +130,9 @@ Status join_shards(Summary& summary, const std::vector<parts::EventLog>& logs, c
   if (has_findings) whole.findings = fold_findings(summary, logs);
   if (has_findings && several) {
     caveats.emplace_back(
-        "Each summary made its own findings. Rules that follow a client, group or topic across hosts may have missed "
-        "or "
-        "added cases, and their messages have the figures of one summary.");
+        "Each summary made its own findings. Rules that follow a client, group or topic across hosts, such as those "
+        "about lost and duplicated records, may have missed or added cases. Their messages have the figures of one "
+        "summary.");
   }
   summary.shards.clear();
   summary.shards.push_back(std::move(whole));

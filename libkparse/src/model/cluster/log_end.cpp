@@ -30,7 +30,7 @@ std::optional<LogEnd::Truncation> LogEnd::follow(const Origin& origin, const Exc
   // A lower high watermark must advance and stay low, since a new leader's or a follower's is behind for a moment.
   const SeenOffset to = drop_->to;
   if (!write && (before == to.offset || origin.at.time_ns - to.at.time_ns < catch_up_ns)) return std::nullopt;
-  const Truncation found{highest_, to, one_cluster};
+  const Truncation found{highest_, to, one_cluster, server_ != origin.server};
   *this = {};
   highest_ = {after, origin.at};
   server_ = origin.server;

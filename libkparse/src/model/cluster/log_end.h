@@ -18,6 +18,7 @@ class LogEnd {
   struct Truncation {
     SeenOffset from, to;
     bool one_cluster;  ///< Otherwise these may be two logs of one name.
+    bool other_server;
   };
 
   /// `before` and `after` are the ends around the current request. They are equal for a high watermark.

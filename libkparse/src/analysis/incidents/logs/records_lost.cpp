@@ -27,6 +27,7 @@ constexpr SignalType<Truncation> truncated{"truncated", 0, 1};
 struct Election {
   std::int32_t epoch = 0;
   std::int64_t time_ns = 0;
+  std::int64_t moved_ns = INT64_MIN;  ///< When an election replaced a known leader.
 };
 
 class Watcher final : public Tracker {
@@ -50,8 +51,10 @@ class Watcher final : public Tracker {
   // A new topic begins in epoch 0, perhaps at another leader.
   void on_leader(const model::LeaderSeen& seen) {
     if (seen.leader < 0 || (seen.epoch <= 0 && !seen.moved)) return;
-    auto& [epoch, elected_ns] = elections_[seen.partition];
-    if (seen.epoch > epoch || seen.epoch < 0) elected_ns = seen.at.time_ns;
+    auto& [epoch, elected_ns, moved_ns] = elections_[seen.partition];
+    const bool is_elected = seen.epoch > epoch || seen.epoch < 0;
+    if (is_elected) elected_ns = seen.at.time_ns;
+    if (seen.moved) moved_ns = is_elected ? seen.at.time_ns : INT64_MIN;
     epoch = std::max(epoch, seen.epoch);
   }
 
@@ -69,7 +72,10 @@ class Watcher final : public Tracker {
         cut->to.at, origin.at);
     e.old_end.raise(cut->from.offset, cut->from.at);
     e.caveat = write && seen_.exchange->acks == 1 ? Truncation::leader_acks_only : Truncation::none;
-    if (elected_ns < cut->from.at.time_ns) e.caveat = Truncation::no_election;
+    // A replaced leader that does not know it yet still acknowledges writes with acks=1.
+    const bool was_replaced =
+        write && cut->other_server && election != nullptr && election->moved_ns > cut->from.at.time_ns - same_election;
+    if (elected_ns < cut->from.at.time_ns && !was_replaced) e.caveat = Truncation::no_election;
     if (!cut->one_cluster) e.caveat = Truncation::cluster_unknown;
     e.new_offset = cut->to.offset;
     e.lost_records = e.old_end - e.new_offset;
