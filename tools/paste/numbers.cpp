@@ -158,7 +158,7 @@ std::optional<PasteResult> read_arrays(std::string_view pasted) {
     if (has_dots) inside = inside.substr(0, dots);
     // Not an array's length, nor the time at the start of a log line.
     const auto shape = shape_of(inside);
-    if (!has_dots && (!closed || !shape)) {
+    if (!shape || (!has_dots && !closed)) {
       std::size_t numbers = 0;
       (void)each_number(inside, [&numbers](const NumberToken&) { return ++numbers > 0; });
       if (numbers < shortest_array || contains(inside.substr(0, 24), ":")) continue;

@@ -14,6 +14,7 @@ TEST(Sightings, ThoseOfOneHashKeepTheirOrderWhileTheTableGrows) {
   for (std::int64_t hash = 0; hash < 1000; ++hash) {
     table.find(static_cast<std::size_t>(hash), found);
     std::vector<std::int64_t> times;
+    times.reserve(found.size());
     for (const Sighting* sighting : found) times.push_back(sighting->timestamp);
     ASSERT_EQ(times, (std::vector<std::int64_t>{hash, hash + 1000, hash + 2000}));
   }

@@ -38,8 +38,11 @@ TEST(JsonAsText, EscapesAtEveryPosition) {
                                        {"\xef\xbb\xbf", "\\u{feff}"}}) {
     for (std::size_t size = 0; size < 40 * 40; ++size) {
       const std::string before(size % 40, 'a'), after(size / 40, 'z');
-      ASSERT_EQ(json_as_text(R"({"k":")" + before + escaped + after + R"(","next member":[{"n":1}]})"),
-                "k  " + before + shown + after + "\nnext member  1\n  - n  1\n");
+      const auto around = [&](std::string start, std::string_view middle, const char* end) {
+        return start.append(before).append(middle).append(after).append(end);
+      };
+      ASSERT_EQ(json_as_text(around(R"({"k":")", escaped, R"(","next member":[{"n":1}]})")),
+                around("k  ", shown, "\nnext member  1\n  - n  1\n"));
     }
   }
 }

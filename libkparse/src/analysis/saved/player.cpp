@@ -73,12 +73,12 @@ class Player {
   void operator()(const Step& step) { next_ = step; }
   void operator()(const Ends& ends) {
     if (!expect(state_ == State::beginning)) return;
-    std::unique_ptr<Open>& entry = open_[step_->connection];
+    std::unique_ptr<Open>& entry = open_[step_.value().connection];
     const bool added = !entry;
     if (added) entry = std::make_unique<Open>();
     Open& c = *entry;
     if (added) {
-      c.info.number = series_ ? ~stage_.peers++ : step_->connection + log_.first_connection;
+      c.info.number = series_ ? ~stage_.peers++ : step_.value().connection + log_.first_connection;
       c.info.slot = stage_.free_slots.empty() ? stage_.slots++ : stage_.free_slots.back();
       if (!stage_.free_slots.empty()) stage_.free_slots.pop_back();
     }
@@ -100,7 +100,7 @@ class Player {
     c.info.tls = c.tls.get();
   }
   void operator()(const SpeaksTls& /*e*/) {
-    if (begin(State::other)) to_.on_other(*info_, Side::client, "TLS", step_->at);
+    if (begin(State::other)) to_.on_other(*info_, Side::client, "TLS", step_.value().at);
   }
   void operator()(const FilteredPackets& e) { filtered_ = e; }
   void operator()(SegmentSeen e) {
@@ -111,7 +111,7 @@ class Player {
   }
   void operator()(const NextSegment& e) {
     if (!begin(State::beginning)) return;
-    SegmentSeen segment = current_->segments.add(e, step_->at);
+    SegmentSeen segment = current_->segments.add(e, step_.value().at);
     segment.filtered = filtered_;
     to_.on_segment(*info_, segment);
   }
@@ -151,17 +151,17 @@ class Player {
   }
   void operator()(const Closed& /*e*/) {
     if (!begin(State::other)) return;
-    to_.on_close(*info_, step_->at);
+    to_.on_close(*info_, step_.value().at);
     stage_.free_slots.push_back(info_->slot);
-    open_.erase(step_->connection);
+    open_.erase(step_.value().connection);
   }
   void operator()(const Peer& e) {
     if (!begin(State::beginning)) return;
     current_->follower = e.follower;
-    stage_.points.introduce(*info_, e, step_->at);
+    stage_.points.introduce(*info_, e, step_.value().at);
   }
   void operator()(const Point& e) {
-    if (begin(State::other)) expect(stage_.points.play(*info_, current_->follower, e, step_->at));
+    if (begin(State::other)) expect(stage_.points.play(*info_, current_->follower, e, step_.value().at));
   }
   void operator()(const Sampled& e) {
     if (expect(e.interval_ns >= Sampled::least_ns && e.interval_ns <= Sampled::most_ns))
@@ -194,7 +194,7 @@ class Player {
   bool begin(State state) {
     if (!expect(state_ == State::beginning)) return false;
     if (current_ == nullptr) {
-      const auto found = open_.find(step_->connection);
+      const auto found = open_.find(step_.value().connection);
       if (!expect(found != open_.end())) return false;
       current_ = found->second.get();
       info_ = &current_->info;

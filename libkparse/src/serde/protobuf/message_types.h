@@ -20,7 +20,7 @@ struct MessageField {
   const Descriptor* descriptor = nullptr;
   std::string_view name = {};
   std::uint64_t number = 0;
-  Descriptor::Type type = {};
+  Descriptor::Type type = Descriptor::TYPE_BYTES;
   unsigned wire_type = 0;  ///< Of one value.
   int oneof = -1;          ///< Its index.
   bool repeated = false, packable = false;
