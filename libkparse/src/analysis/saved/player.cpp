@@ -204,7 +204,8 @@ class Player {
   }
   void begin_block(std::string_view packed) {
     std::optional<std::string> block = unpack(packed);
-    if (!expect(block.has_value())) return;
+    expect(block.has_value());
+    if (!block || !valid_) return;
     block_ = std::move(*block);
     reader_ = BlockReader(block_, log_.first_file, &stage_.cluster);
     reader_.event(*this);
