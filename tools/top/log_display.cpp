@@ -82,6 +82,7 @@ void describe_state(Fields& f, const Sample& sample) {
 // JSON (top): For each interval, the first object has the totals of application traffic, even if they are zero. The
 // totals of replication and controller traffic follow if there is any, and then one object for each row of the table.
 // - The counts cover a window of `windowMs` that ends at `time`, but `notSeen` covers the whole run.
+// - A first or last window that is shorter than 100 ms counts as that long.
 // - `other` is true for the row that adds up everything beyond the limit on rows.
 // - `topicId` is given only if the topic's name is unknown.
 // - `notSeen` can also have the values `"unreadableMessages"`, `"unreadableBatches"`, `"unmatchedResponses"`,

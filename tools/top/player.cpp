@@ -51,7 +51,7 @@ bool Player::wait_until_due(std::int64_t silent_intervals) {
 void Player::show(Sample sample) {
   const std::int64_t from_ns = std::max(first_ns_, begin_ns_ - (options_.intervals - 1) * options_.interval_ns);
   // One request in the last millisecond of a capture is not a thousand a second.
-  sample.span_ns = std::max(sample.time_ns - from_ns, std::min(options_.interval_ns, second_ns));
+  sample.span_ns = std::max(sample.time_ns - from_ns, std::min(options_.interval_ns, second_ns / 10));
   sample.skipped_ns = std::exchange(skipped_ns_, 0);
   display_.show(std::move(sample));
 }

@@ -73,6 +73,11 @@ class Figures(KparseCase):
         self.assertEqual([row["producedRecordsPerSecond"] for row in rows[:2]], [5, 4.5])
         self.assertAlmostEqual(rows[2]["windowMs"], 1502, delta=1)
 
+    def test_the_last_window_is_as_long_as_its_traffic(self):
+        last = self.intervals(shop())[-1]["audit"]
+        self.assertAlmostEqual(last["windowMs"], 502, delta=1)
+        self.assertAlmostEqual(last["producedRecordsPerSecond"], 5 / 0.502, delta=0.1)
+
     def test_records_in_every_format_but_no_markers(self):
         steps = [produce(0.1, "new", 9, codec="lz4"), produce(0.2, "old", 4, magic=1, codec="gzip")]
         steps.append(fetch(0.3, "marks", 1, control=True, transactional=True, records=[{"control": "COMMIT"}]))
