@@ -104,13 +104,27 @@ std::string target_of(const Participants& who, const RowList<Refusals>& rows) {
   return who.groups.empty() ? "" : " for " + who.groups_text();
 }
 
+/// When batches were refused whose records lint has not seen again in smaller ones, in order.
+std::vector<std::int64_t> times_of_unsplit_batches(Facts& facts) {
+  std::vector<std::int64_t> times;
+  for (const Finding* finding : facts.errors_of("KP-TOO-LARGE"))
+    for (const Stamp& place : finding->places) times.push_back(place.time_ns);
+  std::ranges::sort(times);
+  return times;
+}
+
 void list(Facts& facts, Lines& lines) {
+  const std::vector<std::int64_t> unsplit = times_of_unsplit_batches(facts);
   const auto by_code = [](const AnyRow& row) { return row.subject->number; };
   for (const auto* signal : {&rejected, &retried}) {
     for (const auto& rows : bursts_by(facts.rows(*signal), longest_pause, by_code)) {
       const auto all = joined(rows);
-      if (signal == &retried && length_ns(all) < least_retrying) continue;
       const auto code = static_cast<std::int16_t>(all.subject->number);
+      const auto next = std::ranges::lower_bound(unsplit, all.first.time_ns);
+      const bool is_unsplit =
+          code == error_code::message_too_large && next != unsplit.end() && *next <= all.last.time_ns;
+      const bool is_final = signal == &rejected || is_unsplit;
+      if (!is_final && length_ns(all) < least_retrying) continue;
       const Participants who(facts, rows);
       const auto persists = [](const Row<Refusals>* row) {
         return row->responses >= failing_responses && length_ns(*row) >= failing_time;
@@ -118,7 +132,7 @@ void list(Facts& facts, Lines& lines) {
       // A planned move of many leaders refuses each client a few times at each address.
       const bool lasts =
           code == error_code::not_leader_or_follower ? std::ranges::any_of(rows, persists) : persists(&all);
-      lines.add(who, signal == &rejected || lasts,
+      lines.add(who, is_final || lasts,
                 fmt::format("{} ({}) from {} to {} had {}{}.{}", plural(all.responses, "response"),
                             apis_text(distinct(rows, &Refusals::apis)), who.servers_text(), who.clients_text(),
                             error_text(code), target_of(who, rows), meaning_of(code)),
@@ -137,17 +151,18 @@ std::string codes_text(bool steps) {
 }
 
 Definition define() {
-  return {fmt::format(
-              "A response has an error code that is no step of a protocol. Those with one code that are at most {} "
-              "apart are one line, and a line of codes that clients retry must span {}. The steps are {}, and "
-              "SECURITY_DISABLED in DescribeAcls. Clients retry"
-              " {}, and MESSAGE_TOO_LARGE for a batch of several records. CONCURRENT_TRANSACTIONS counts as retried "
-              "after a second in a row. In a few APIs a code counts differently, as "
-              "the severity of its lint finding shows.",
-              threshold_text(longest_pause), threshold_text(least_retrying), codes_text(true), codes_text(false)),
-          fmt::format("One response. If clients retry the code, {} over {}. For NOT_LEADER_OR_FOLLOWER, they must come "
-                      "from one address to one client, for one topic.",
-                      failing_responses, threshold_text(failing_time))};
+  return {
+      fmt::format("A response has an error code that is no step of a protocol. Those with one code that are at most {} "
+                  "apart are one line, and a line of codes that clients retry must span {}. The steps are {}, and "
+                  "SECURITY_DISABLED in DescribeAcls. Clients retry"
+                  " {}, and MESSAGE_TOO_LARGE for a batch of several records, unless lint has the error KP-TOO-LARGE. "
+                  "CONCURRENT_TRANSACTIONS counts as retried "
+                  "after a second in a row. In a few APIs a code counts differently, as "
+                  "the severity of its lint finding shows.",
+                  threshold_text(longest_pause), threshold_text(least_retrying), codes_text(true), codes_text(false)),
+      fmt::format("One response. If clients retry the code, {} over {}. For NOT_LEADER_OR_FOLLOWER, they must come "
+                  "from one address to one client, for one topic.",
+                  failing_responses, threshold_text(failing_time))};
 }
 
 }  // namespace
