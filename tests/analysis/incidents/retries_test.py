@@ -56,8 +56,8 @@ run.equal("a batch that is split after 0.5 s", errors(too_large(8, 0.1)), [])
 run.equal("after 20 s", errors(too_large(8, 4)), ["KP-TOO-LARGE"])
 run.equal("never", errors(too_large(8, 0.1, then_split=False)), ["KP-TOO-LARGE"])
 for is_split, causes in (True, []), (False, ["requests-refused"]):
-    capture = run.craft("report", {"connections": [too_large(8, 0.1, is_split)]})
-    run.equal(f"the report if split is {is_split}", [line["cause"] for line in run.incidents(capture)], causes)
+    report = run.json("report", run.craft("report", {"connections": [too_large(8, 0.1, is_split)]}))
+    run.equal(f"the report if split is {is_split}", [line["cause"] for line in report["incidents"]], causes)
 
 
 def in_flight(first_error):
