@@ -124,7 +124,7 @@ CommandSpec spec_of_kparse() {
     section_for(sections, std::string(row.use))
         .push_back({{}, std::string(row.name), std::string(row.make()->info().summary)});
   section_for(sections, "Options") = {
-      {{"-h", "--help"}, "", "Show this help. After a command, -h shows its most used options, and --help shows all"},
+      {{"-h", "--help"}, "", "Show the most used commands or options (-h), or all of them (--help)"},
       {{"-V", "--version"}, "", "Show version and features; --format json for scripts"}};
   return {"", "Analyse Kafka traffic in packet captures", "COMMAND [OPTION]... [CAPTURE]...", std::move(sections),
           parse_examples(general_examples)};

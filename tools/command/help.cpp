@@ -2,6 +2,7 @@
 #include "command/help.h"
 
 #include <algorithm>
+#include <array>
 
 #include <fmt/format.h>
 
@@ -49,6 +50,9 @@ std::string heading_lines(const CommandSpec& spec, std::size_t width) {
 
 std::size_t option_column(std::size_t width) { return width < 70 ? 6 : 26; }
 
+constexpr std::array<std::string_view, 9> everyday_commands{"report", "records", "headers", "frames", "dump",
+                                                            "groups", "top",     "lint",    "decode"};
+
 }  // namespace
 
 std::string continued_command(std::string_view command, std::size_t indent, std::size_t width) {
@@ -90,6 +94,22 @@ std::string short_help_text(const CommandSpec& spec, std::size_t columns) {
          hanging("",
                  fmt::format("For all options{}: kparse {} --help", has_notes ? " and more details" : "", spec.name), 0,
                  width);
+}
+
+std::string overview_text(std::size_t columns) {
+  const std::size_t width = width_for(columns);
+  const CommandSpec spec = spec_of_kparse();
+  std::string text = heading_lines(spec, width) + '\n';
+  for (const std::string_view name : everyday_commands) {
+    const auto row = std::ranges::find(command_table(), name, &CommandRow::name);
+    text += option_lines({{}, std::string(name), std::string(row->make()->info().summary)}, 11, width);
+  }
+  std::string others;
+  for (const CommandRow& row : command_table())
+    if (std::ranges::count(everyday_commands, row.name) == 0) others.append(others.empty() ? "" : " ").append(row.name);
+  text += '\n' + hanging("Also: ", others, 6, width) + "\nExamples:\n";
+  for (const ExampleLine& line : spec.examples) text += example_lines(line, width);
+  return text + '\n' + hanging("", "For all commands and the exit statuses: kparse --help", 0, width);
 }
 
 }  // namespace kparse::cli

@@ -196,7 +196,7 @@ bool names_a_capture(const std::string& word) {
 
 int run(std::vector<std::string> args) {
   if (args.empty()) {
-    platform::write(platform::standard_error, help_for(spec_of_kparse(), platform::standard_error));
+    platform::write(platform::standard_error, overview_text(platform::terminal_size(platform::standard_error).columns));
     return status_usage;
   }
   if (platform::is_windows) {
@@ -205,7 +205,8 @@ int run(std::vector<std::string> args) {
       Diagnostics().warning("", R"(an argument begins with ', which cmd.exe does not remove. Quote with " instead, and write an inner " as \")");
   }
   if (args[0] == "help" && args.size() == 2) args = {args[1], "--help"};
-  if (args[0] == "--help" || args[0] == "-h" || args[0] == "help") return say(help_for(spec_of_kparse(), platform::standard_output));
+  if (args[0] == "-h") return say(overview_text(platform::terminal_size(platform::standard_output).columns));
+  if (args[0] == "--help" || args[0] == "help") return say(help_for(spec_of_kparse(), platform::standard_output));
   if (args[0] == "--version" || args[0] == "-V" || (args[0].starts_with("--format") && args.back() == "--version"))
     return say_version(args);
   std::vector<std::string> names;

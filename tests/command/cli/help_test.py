@@ -124,6 +124,15 @@ class Help(KparseCase):
         self.assertIn("completions", commands)
         return commands
 
+    def test_first_screen_explains_the_everyday_commands_and_names_the_rest(self):
+        screen = self.run_kparse("-h")
+        self.assertLessEqual(len(screen.splitlines()), 23)
+        self.assertLessEqual(max(map(len, screen.splitlines())), 80)
+        everyday = re.findall(r"(?m)^  ([a-z]+)  ", screen)
+        self.assertEqual(everyday[:2], ["report", "records"])
+        others = screen.partition("Also:")[2].partition("\n\n")[0].split()
+        self.assertCountEqual(everyday + others, self.commands())
+
     def test_short_help_fits_a_screen_and_lists_what_its_examples_use(self):
         for command in self.commands():
             with self.subTest(command):
