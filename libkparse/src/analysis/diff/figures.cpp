@@ -63,9 +63,13 @@ std::optional<double> time_at(const Json& object, const char* name) {
   return static_cast<double>(seconds) + static_cast<double>(*ns % second) * 1e-9;
 }
 
-/// In a report, only the timeline shows what --from and --to selected.
+/// What --from and --to selected: the span of the timeline or, since --brief has none, that of the verdict.
 Period period_of(const Json& report) {
   const Json& timeline = member(report, "timeline");
+  if (!timeline.IsObject()) {
+    const Json& verdict = member(report, "verdict");
+    return {time_at(verdict, "start").value_or(0), time_at(verdict, "end").value_or(largest_figure)};
+  }
   std::size_t buckets = 0;
   for (const Json& series : elements(member(timeline, "series")))
     buckets = std::max(buckets, elements(member(series, "values")).size());
