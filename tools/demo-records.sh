@@ -6,7 +6,7 @@
 set -u
 . tools/apparmor.sh
 [ $# -gt 0 ] || set -- samples/captures/group-rebalance.pcap.gz
-script=dissector/kparse.lua most_records=3 most_seconds=30
+script=dissector/kparse.lua most_records=3 most_packets=1000 most_seconds=30
 
 skip() {
   echo "No records are shown before the build, because $*"
@@ -44,15 +44,21 @@ first_rows='
   /^        [^ ]/ { is_record = /^ *Record .*@/ && !/ · control / }
   is_record && /^        [^ ]/ { if (++count > most) exit; sub(/ · .*/, ""); sub(/^ *Record [^ ]* /, "  "); print }
   is_record && /^            [^ []/ { print substr($0, 9) }'
+list_records() {
+  ${as_user[@]+"${as_user[@]}"} "${time_limit[@]}" $most_seconds \
+    env HOME="$folder" XDG_CONFIG_HOME="$folder" LC_ALL=C.UTF-8 \
+    tshark -n -l -X "lua_script:$folder/kparse.lua" -Y kparse.list -O kparse "$@" 2>"$folder/errors" |
+    LC_ALL=C awk -v most=$most_records "$first_rows" >"$folder/records"
+  status=${PIPESTATUS[0]}
+}
 why="no file is named like a capture."
 for capture in ${captures[@]+"${captures[@]}"}; do
   why="$capture cannot be read."
   [ -r "$capture" ] || continue
-  ${as_user[@]+"${as_user[@]}"} "${time_limit[@]}" $most_seconds \
-    env HOME="$folder" XDG_CONFIG_HOME="$folder" LC_ALL=C.UTF-8 \
-    tshark -n -l -X "lua_script:$folder/kparse.lua" -Y kparse.list -O kparse -r - <"$capture" 2>"$folder/errors" |
-    LC_ALL=C awk -v most=$most_records "$first_rows" >"$folder/records"
-  status=${PIPESTATUS[0]}
+  # A produced record's offset is in a later packet, so it takes two passes. They cover only the start of the capture,
+  # and need a file that tshark's user may open. One pass finds the records in any other case.
+  list_records -2 -c $most_packets -r /dev/stdin <"$capture"
+  [ -s "$folder/records" ] || [ $SECONDS -ge $most_seconds ] || list_records -r - <"$capture"
   [ ! -s "$folder/records" ] || break
   [ $SECONDS -lt $most_seconds ] || skip "tshark found none within $most_seconds seconds."
   ! grep -q '"kparse.list"' "$folder/errors" || skip "this tshark did not load $script: it needs version 4.0 and Lua."
@@ -68,5 +74,5 @@ cat "$folder/records"
 grep '^kparse: ' "$folder/errors"
 echo "This needs no build, only Wireshark and one Lua file. To see all records (not as root):"
 printf '  wireshark -X lua_script:%s -Y kparse.list -r %q\n' $script "$capture"
-printf '  tshark -X lua_script:%s -Y kparse.list -O kparse -r %q\n' $script "$capture"
+printf '  tshark -2 -X lua_script:%s -Y kparse.list -O kparse -r %q\n' $script "$capture"
 explain_confined_tshark || true

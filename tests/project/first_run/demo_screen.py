@@ -29,7 +29,7 @@ elif "AppArmor" in start:
     print("skipped: the first records, because AppArmor confines tshark")
 else:
     assert re.search(r"Header traceparent: 00-[0-9a-f]{32}-", start) and "needs no build" in start, start
-    assert start.count("Value: ") == 3, start
+    assert start.count("Value: ") == 3 and "orders.g1-0@0" in start and "@?" not in start, start
     readme = (ROOT / "README.md").read_text("utf-8").splitlines()[:24]
     assert all(line.strip() in readme for line in start.splitlines()[-2:]), start
     assert first_records("samples/captures/plaintext-to-tls-port.pcap", "samples/incidents").count("Value: ") == 3
