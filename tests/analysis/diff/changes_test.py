@@ -232,7 +232,8 @@ class Changes(DiffRun):
         self.expect("two clients differ", {"field", "connect", "client", "codec"} <= set(dict(names(result))))
 
     def not_compared(self):
-        part = self.diff(self.store(self.base, "--brief", "--to", "+15s"), self.base)
+        steady = self.capture(producer(seconds=90, rate=10))
+        part = self.diff(self.store(steady, "--brief", "--to", "+15s"), steady)
         self.expect("a brief report's rates cover only its --to", "rate" not in dict(names(part)), names(part))
         for what, other, expected in [
             ("--brief", self.store(self.base, "--brief"), {"incident", "lag", "bursts", "field", "connect"}),
