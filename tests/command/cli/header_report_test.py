@@ -12,6 +12,7 @@ from pathlib import Path
 from kit.kparse_case import SAMPLES, KparseCase
 
 TRACE = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"
+SMALL, LARGE = {"tenant": "a rather ordinary name"}, {"tenant": "a" * 2000}
 
 
 def produce(*header_lists, topic="orders", version=9, acks=-1, **batch):
@@ -36,6 +37,39 @@ class HeaderReport(KparseCase):
 
     def document(self, *args, **how):
         return json.loads(self.run_kparse("headers", "--format", "json", *args, **how))
+
+    def redacted(self, *connections):
+        """A compressed batch of LARGE exceeds --max-batch, and so becomes unreadable."""
+        capture = self.capture(*connections)
+        self.run_kparse("extract", "--redact", "--max-batch", "1K", capture, "-o", f"{capture}.copy")
+        return f"{capture}.copy"
+
+    def test_records_that_redaction_made_unreadable_do_not_lack_a_header(self):
+        copy = self.redacted(
+            client("shop", 1, produce(SMALL, codec="gzip"), produce(LARGE, LARGE, codec="gzip")),
+            client("till", 2, produce(SMALL, SMALL)),
+            client("bulk", 3, produce(LARGE, codec="gzip"), produce(LARGE, topic="logs", codec="gzip")),
+        )
+        document = self.document(copy)
+        counts = {row["clientId"]: (row["records"], row["of"]) for row in document["clientHeaders"]}
+        self.assertEqual(counts, {"shop": (1, 1), "till": (2, 2)})
+        self.assertEqual(document["headerNotes"], [])
+        text = self.run_kparse("headers", copy)
+        self.assertRegex(text, r"shop .* 3 +tenant +100 %")
+        self.assertRegex(text, r"bulk .* 1 +\(none readable\)")
+        self.assertIn("Unreadable after redaction: logs", text)
+        self.assertRegex(self.run_kparse("report", "--all", copy), r"orders +tenant 100 %")
+
+    def test_a_share_is_a_bound_if_the_unreadable_records_may_be_another_clients(self):
+        copy = self.redacted(
+            client("shop", 1, produce(SMALL, codec="gzip"), produce(LARGE, codec="gzip")),
+            client("mixed", 2, produce({}, SMALL, codec="gzip")),
+            client("plain", 3, produce({})),
+        )
+        self.assertRegex(self.run_kparse("headers", copy), r"shop .* 2 +tenant +≥ 50.0 %")
+        (required,) = self.document(copy, "--require", "tenant", status=1)["required"]
+        lacking = {row["clientId"]: row["records"] for row in required["lacking"]}
+        self.assertEqual((lacking["plain"], "shop" in lacking), (1, False))
 
     def test_copies_are_counted_apart(self):
         tenant = {"tenant": "acme"}

@@ -11,6 +11,7 @@
 #include "analysis/pipeline/not_seen.h"
 #include "analysis/render/human.h"
 #include "analysis/render/sort_rows.h"
+#include "analysis/report/headers/filler_records.h"
 #include "analysis/report/report.h"
 #include "base/support/ascii.h"
 #include "base/support/url.h"
@@ -28,13 +29,14 @@ bool sends_as_a_rule(std::uint64_t with_header, std::uint64_t records) { return 
 /// Keeps the comparison of a topic's producers linear in their number.
 constexpr std::size_t most_compared_names = 64;
 
-std::vector<std::string_view> usual_names(const TopicUse& topic) {
+std::vector<std::string_view> usual_names(const TopicUse& topic, const FillerRecords& filler) {
   std::map<std::string_view, std::uint64_t> records;
   for (const ClientUse& client : topic.clients) {
     // A single record among many sets no rule.
     if (client.row.records == 1 && topic.sum(Copy::produced).records > 10) continue;
+    const std::uint64_t readable = client.row.records - filler.of(client).least;
     for (const auto& [name, header] : client.headers)
-      if (client.row.copy == Copy::produced && sends_as_a_rule(header.records(), client.row.records))
+      if (client.row.copy == Copy::produced && sends_as_a_rule(header.records(), readable))
         records[name] += header.records();
   }
   std::vector<std::string_view> names;
@@ -45,16 +47,17 @@ std::vector<std::string_view> usual_names(const TopicUse& topic) {
   return names;
 }
 
-void note_omissions(HeaderUse& use, const TopicUse& topic) {
-  const std::vector<std::string_view> usual = usual_names(topic);
+void note_omissions(HeaderUse& use, const TopicUse& topic, const FillerRecords& filler) {
+  const std::vector<std::string_view> usual = usual_names(topic, filler);
   for (const ClientUse& client : topic.clients) {
     const TopicClientRow& row = client.row;
     if (row.copy != Copy::produced || row.old_format == row.records) continue;
     std::map<std::uint64_t, std::vector<std::string>> by_count;
-    for (const std::string_view name : usual)
-      if (const std::uint64_t lacking = client.lacking(name).value_or(0);
-          !sends_as_a_rule(row.records - lacking, row.records))
-        by_count[lacking].emplace_back(name);
+    const std::uint64_t unknown = filler.of(client).most, readable = row.records - unknown;
+    for (const std::string_view name : usual) {
+      const std::uint64_t lacking = std::max(client.lacking(name).value_or(0), unknown) - unknown;
+      if (!sends_as_a_rule(readable - lacking, readable)) by_count[lacking].emplace_back(name);
+    }
     for (auto& [lacking, names] : by_count)
       use.notes.push_back(
           {"omitted", &topic, &client, std::move(names), lacking, lacking == row.records ? row.first : Stamp()});
@@ -155,18 +158,9 @@ std::uint64_t exempt_records(const TopicUse& topic, const TopicClientRow& row) {
   return row.copy == Copy::produced ? 0 : std::min(row.records, row.old_version_records);
 }
 
-/// By topic, the records of compressed batches that redaction has made unreadable. They are counted, but have no size.
-std::map<std::string, std::uint64_t> filler_records(const Report& report) {
-  std::map<std::string, std::uint64_t> filler;
-  if (report.data.seen.batches_redacted == 0) return filler;
-  for (const auto& [key, row] : report.data.topics.by_key)
-    filler[report.label(row.topic).shown()] +=
-        row.records() - std::min<std::uint64_t>(row.records(), row.record_bytes.count());
-  return filler;
-}
-
-/// Returns false if a client's headers are unknown. The topic's `filler` records may be any client's.
-bool check_required_in(const TopicUse& topic, const std::string& form, std::uint64_t filler, RequiredHeader& required) {
+/// Returns false if a client's headers are unknown.
+bool check_required_in(const TopicUse& topic, const std::string& form, const FillerRecords& filler,
+                       RequiredHeader& required) {
   bool known = true, has_culprit = false;
   std::optional<Copy> first_copy;
   for (const ClientUse& client : topic.clients) {
@@ -177,7 +171,7 @@ bool check_required_in(const TopicUse& topic, const std::string& form, std::uint
       known = known && checked == 0;
       continue;
     }
-    *lacking -= std::min(*lacking, filler);
+    *lacking -= std::min(*lacking, filler.of(client).most);
     required.checked += checked;
     if (!first_copy && checked > 0) first_copy = row.copy;
     if (first_copy == row.copy) required.first_copies.at(static_cast<std::size_t>(row.copy)) += checked;
@@ -255,9 +249,10 @@ HeaderUse::HeaderUse(const Summary& summary, const TopicClusters& clusters) {
     topic.clients.push_back(std::move(client));
   }
   has_all_clients = unattributed == 0 && traffic.topics.left_out + traffic.topics.too_long == 0;
+  const FillerRecords filler(traffic, summary.topic_names, clusters, *this);
   for (const auto& [name, topic] : topics) {
     if (is_internal_topic(topic.label.name)) continue;
-    note_omissions(*this, topic);
+    note_omissions(*this, topic, filler);
     note_spellings(*this, topic);
     note_old_formats(*this, topic);
   }
@@ -283,9 +278,9 @@ RequiredHeader check_required(const Report& report, const std::string& form) {
     return required;
   }
   bool unknown = !use.has_all_clients;
-  std::map<std::string, std::uint64_t> filler = filler_records(report);
+  const FillerRecords filler(report);
   for (const auto& [shown_name, topic] : use.topics)
-    if (!check_required_in(topic, form, filler[shown_name], required)) unknown = true;
+    if (!check_required_in(topic, form, filler, required)) unknown = true;
   sort_rows(required.lacks, [](const RequiredHeader::Lack& a, const RequiredHeader::Lack& b) {
     return std::pair(a.client->row.copy, b.records) < std::pair(b.client->row.copy, a.records);
   });

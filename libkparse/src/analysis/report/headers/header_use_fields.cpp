@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // HeaderUse as JSON and CSV.
+#include "analysis/report/headers/filler_records.h"
 #include "analysis/report/headers/header_use.h"
 #include "analysis/report/headers/section_fates.h"
 #include "analysis/report/report.h"
@@ -44,15 +45,16 @@ void describe_topic_client(Fields& f, const TopicLabel& topic, const TopicClient
 }
 
 // JSON (Headers by client, clientHeaders): `records` counts the client's records that have the header, and `of` counts
-// all its records. `bytes` is the size of the header's names and values.
+// all its records, except those that redaction is known to have made unreadable. `bytes` is the size of the header's
+// names and values.
 
 /// A header without a count stands for a client that has none.
 void describe_client_header(Fields& f, const TopicLabel& topic, const TopicClientRow& row,
-                            const ClientHeaderRow& header) {
+                            const ClientHeaderRow& header, Filler filler = {}) {
   describe_client_of_topic(f, topic, row);
   f.text("name", header.name, header.count > 0);
   f.count("records", header.records());
-  f.count("of", row.records);
+  f.count("of", row.records - filler.least);
   f.text_or_null("kind", header.kind);
   f.text_or_null("type", header.type);
   f.count("minSize", header.min_size, header.count > header.nulls);
@@ -96,10 +98,11 @@ void describe_header_use(Fields& f, const Report& report) {
       f.object({}, [&] { describe_topic_client(f, topic, client.row); });
     });
   });
+  const FillerRecords filler(report);
   f.nest("clientHeaders", Nesting::list, [&] {
     each_topic_client(report, [&](const TopicLabel& topic, const ClientUse& client) {
       for (const auto& entry : client.headers)
-        f.object({}, [&] { describe_client_header(f, topic, client.row, entry.second); });
+        f.object({}, [&] { describe_client_header(f, topic, client.row, entry.second, filler.of(client)); });
     });
   });
   f.rows("headerNotes", report.header_use.notes, [&](const HeaderNote& note) {
@@ -131,13 +134,15 @@ void describe_header_view(Fields& f, const Report& report, const std::vector<std
 // Columns (Other CSV output): `kparse headers` writes a row for each entry of
 // [`clientHeaders`](json-members.md#headers-by-client). A client that sends no headers has a row with an empty `name`.
 void describe_header_lines(Fields& f, const Report& report) {
+  const FillerRecords filler(report);
   f.object({}, [&] { describe_client_header(f, {}, {}, {}); });
   each_topic_client(report, [&](const TopicLabel& label, const ClientUse& client) {
     // The columns are the same for any number of clusters.
     const TopicLabel topic{label.with_cluster.empty() ? label.name : label.with_cluster, label.id};
-    if (client.row.with_headers == 0) f.object({}, [&] { describe_client_header(f, topic, client.row, {}); });
+    if (client.row.with_headers == 0)
+      f.object({}, [&] { describe_client_header(f, topic, client.row, {}, filler.of(client)); });
     for (const auto& entry : client.headers)
-      f.object({}, [&] { describe_client_header(f, topic, client.row, entry.second); });
+      f.object({}, [&] { describe_client_header(f, topic, client.row, entry.second, filler.of(client)); });
   });
 }
 

@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "analysis/render/sort_rows.h"
+#include "analysis/report/headers/filler_records.h"
 #include "analysis/report/headers/header_use.h"
 #include "analysis/report/headers/section_fates.h"
 #include "analysis/report/missing_records.h"
@@ -88,7 +89,7 @@ std::map<const ClientHeaderRow*, std::size_t> group_conventions(std::vector<cons
   return kept;
 }
 
-void add_client_rows(Table& table, const Report& report, const ClientUse& client) {
+void add_client_rows(Table& table, const Report& report, const ClientUse& client, Filler filler) {
   const TopicClientRow& row = client.row;
   std::vector<const ClientHeaderRow*> headers;
   headers.reserve(client.headers.size());
@@ -97,19 +98,20 @@ void add_client_rows(Table& table, const Report& report, const ClientUse& client
   std::map<const ClientHeaderRow*, std::size_t> grouped;
   if (report.least_rows == 0) grouped = group_conventions(headers);
   std::string who = client_on_host(row), records = human_count(row.records);
-  if (row.with_headers == 0) table.row({who, records, "(no headers)", "", "", "", packet_cell(report, row.first)});
+  const char* const no_headers = filler.most == row.records ? "(none readable)" : "(no headers)";
+  if (row.with_headers == 0) table.row({who, records, no_headers, "", "", "", packet_cell(report, row.first)});
   if (row.with_headers > 0 && headers.empty()) table.row({who, records, "(left out)"});
   const std::size_t most = std::min(headers.size(), report.least_rows > 0 ? report.least_rows : most_listed_headers);
   for (const ClientHeaderRow* header : std::span(headers).first(most)) {
     const std::string_view convention = kind_title(header->kind);
-    table.row({std::exchange(who, {}), std::exchange(records, {}), header_name_shown(header->name),
-               share(header->records(), row.records), shown(convention.empty() ? header->type : convention, 40),
-               sizes_shown(*header),
+    const std::string part = readable_share(header->records(), row.records, filler);
+    table.row({std::exchange(who, {}), std::exchange(records, {}), header_name_shown(header->name), part,
+               shown(convention.empty() ? header->type : convention, 40), sizes_shown(*header),
                packet_cell(report, header->first_odd.packet != 0 ? header->first_odd : header->first),
                odd_values(*header)});
     if (grouped.contains(header))
-      table.row({"", "", fmt::format("… {} more (see --all)", human_count(grouped.at(header))),
-                 share(header->records(), row.records), shown(convention, 40)});
+      table.row(
+          {"", "", fmt::format("… {} more (see --all)", human_count(grouped.at(header))), part, shown(convention, 40)});
   }
   if (most < headers.size())
     table.row({"", "", fmt::format("… {} more (see --all)", human_count(headers.size() - most))});
@@ -123,7 +125,7 @@ std::vector<const ClientUse*> busiest_clients(const TopicUse& topic, Copy copy) 
   return clients;
 }
 
-void compose_copies(Page& page, const Report& report, const TopicUse& topic, Copy copy) {
+void compose_copies(Page& page, const Report& report, const TopicUse& topic, Copy copy, const FillerRecords& filler) {
   constexpr std::array<const char*, 3> roles = {"Producer", "Consumer", "Follower"};
   const char* const role = roles.at(static_cast<std::size_t>(copy));
   const HeaderUse& use = report.header_use;
@@ -141,7 +143,8 @@ void compose_copies(Page& page, const Report& report, const TopicUse& topic, Cop
                {"packet", Align::right},
                text_column("")});
   const std::size_t most = std::min(clients.size(), report.rows_shown(most_listed_clients));
-  for (const ClientUse* client : std::span(clients).first(most)) add_client_rows(table, report, *client);
+  for (const ClientUse* client : std::span(clients).first(most))
+    add_client_rows(table, report, *client, filler.of(*client));
   if (!table.empty()) page.table(table);
   and_more(page, most, clients.size(), "clients");
   const std::size_t most_folded = std::min(folded.size(), most_listed_clients);
@@ -151,7 +154,7 @@ void compose_copies(Page& page, const Report& report, const TopicUse& topic, Cop
   and_more(page, most_folded, folded.size(), "such clients");
 }
 
-void compose_topic_use(Page& page, const Report& report, const TopicUse& topic) {
+void compose_topic_use(Page& page, const Report& report, const TopicUse& topic, const FillerRecords& filler) {
   std::vector<std::string> counts;
   for (const Copy copy : {Copy::produced, Copy::fetched, Copy::replicated})
     if (topic.sum(copy).records > 0)
@@ -160,9 +163,10 @@ void compose_topic_use(Page& page, const Report& report, const TopicUse& topic) 
   title(page, shown(topic.label.shown()),
         fmt::format("{}; headers are {} of the {} bytes, uncompressed", fmt::join(counts, ", "),
                     share(main.header_bytes, std::max<std::uint64_t>(main.record_bytes, 1)), name_of(main.copy)));
-  compose_copies(page, report, topic, Copy::produced);
-  compose_copies(page, report, topic, Copy::fetched);
-  if (report.least_rows > 0 || main.copy == Copy::replicated) compose_copies(page, report, topic, Copy::replicated);
+  compose_copies(page, report, topic, Copy::produced, filler);
+  compose_copies(page, report, topic, Copy::fetched, filler);
+  if (report.least_rows > 0 || main.copy == Copy::replicated)
+    compose_copies(page, report, topic, Copy::replicated, filler);
 }
 
 /// By topic, a sentence for each convention that puts headers into its values.
@@ -307,11 +311,14 @@ void compose_header_notes(Page& page, const Report& report, std::size_t most) {
 
 void compose_client_headers(Page& page, const Report& report) {
   std::vector<const TopicUse*> topics;
-  std::vector<std::string> bare, only_embedded;
+  std::vector<std::string> bare, only_embedded, unreadable;
+  const FillerRecords filler(report);
   const auto embedded = embedded_header_sentences(report);
   for (const auto& [name, topic] : report.header_use.topics) {
     if (std::ranges::any_of(topic.sums, [](const TopicClientRow& sum) { return sum.with_headers > 0; }))
       topics.push_back(&topic);
+    else if (filler.of(topic, topic.main_copy()).least == topic.sum(topic.main_copy()).records)
+      unreadable.push_back(shown(name));
     else
       (embedded.contains(name) ? only_embedded : bare).push_back(shown(name));
   }
@@ -320,12 +327,13 @@ void compose_client_headers(Page& page, const Report& report) {
            std::pair(b->main_copy(), a->sum(a->main_copy()).records);
   });
   const std::size_t most = std::min(topics.size(), report.rows_shown(most_listed_topics));
-  for (const TopicUse* topic : std::span(topics).first(most)) compose_topic_use(page, report, *topic);
+  for (const TopicUse* topic : std::span(topics).first(most)) compose_topic_use(page, report, *topic, filler);
   and_more(page, most, topics.size(), "topics with headers");
-  if (!bare.empty() || !only_embedded.empty()) page.blank();
+  if (!bare.empty() || !only_embedded.empty() || !unreadable.empty()) page.blank();
   const std::size_t most_names = report.rows_shown(most_listed_topics);
   if (!only_embedded.empty()) page.paragraph(listed(only_embedded, most_names), 2, "Headers only inside values: ");
   if (!bare.empty()) page.paragraph(listed(bare, most_names), 2, "No headers: ");
+  if (!unreadable.empty()) page.paragraph(listed(unreadable, most_names), 2, "Unreadable after redaction: ");
 }
 
 void compose_header_view(Page& page, const Report& report, const RenderOptions& options) {

@@ -5,6 +5,7 @@
 
 #include "kparse/carriers.h"
 #include "analysis/render/human.h"
+#include "analysis/report/headers/filler_records.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
 #include "analysis/render/sort_rows.h"
@@ -27,7 +28,7 @@ std::string validity(const NamedHeader& h) {
 
 /// Names of one convention that equally many records carry are one word: "CloudEvents: ce_id ce_source ce_type 100 %".
 std::vector<std::string> words(std::vector<const NamedHeader*> headers, std::uint64_t records, std::string_view of_what,
-                               const Report& r) {
+                               const Report& r, Filler filler = {}) {
   const bool all_names = r.least_rows > 0;
   constexpr std::size_t most_columns = 60;
   sort_rows(headers, [](const NamedHeader* a, const NamedHeader* b) { return a->records > b->records; });
@@ -50,7 +51,8 @@ std::vector<std::string> words(std::vector<const NamedHeader*> headers, std::uin
       }
     }
     if (hidden > 0) names += fmt::format(" and {} more (see --all)", hidden);
-    std::string word = names + " " + share(h.records, records) + std::string(of_what) + (r.redacted ? "" : validity(h));
+    std::string word = names + " " + readable_share(h.records, records, filler) + std::string(of_what) +
+                       (r.redacted ? "" : validity(h));
     if (!of.empty() && h.name != "traceparent") word += fmt::format(" ({})", of);
     if (h.nulls > 0) word += fmt::format(", {}", plural(h.nulls, "null value"));
     out.push_back(std::move(word));
@@ -76,22 +78,27 @@ std::vector<NamedHeader> headers_of_copies(const TopicUse& topic, Copy copy, con
 }
 
 std::vector<std::string> words(const std::vector<NamedHeader>& headers, std::uint64_t records, std::string_view of_what,
-                               const Report& r) {
+                               const Report& r, Filler filler = {}) {
   std::vector<const NamedHeader*> pointers;
   for (const NamedHeader& h : headers) pointers.push_back(&h);
-  return words(std::move(pointers), records, of_what, r);
+  return words(std::move(pointers), records, of_what, r, filler);
 }
 
 bool copies_are_known(const Report& r) { return r.header_use.has_all_clients && r.header_use.has_all_names; }
 
-std::vector<std::string> words(const NamedTopic& topic, const std::vector<NamedHeader>& headers, const Report& r) {
+std::vector<std::string> words(const NamedTopic& topic, const std::vector<NamedHeader>& headers, const Report& r,
+                               const FillerRecords& filler) {
   const auto use = r.header_use.topics.find(topic.label.shown());
-  if (!copies_are_known(r) || use == r.header_use.topics.end()) return words(headers, topic.row.records(), "", r);
+  if (!copies_are_known(r) || use == r.header_use.topics.end()) {
+    const std::uint64_t readable = r.redacted ? topic.row.record_bytes.count() : topic.row.records();
+    return words(headers, readable, "", r);
+  }
   std::vector<std::string> line;
   std::set<std::string_view> listed;
   for (const Copy copy : {Copy::produced, Copy::fetched, Copy::replicated}) {
     const std::string of_what = copy == use->second.main_copy() ? "" : fmt::format(" of {}", name_of(copy));
-    for (std::string& word : words(headers_of_copies(use->second, copy, headers, listed), use->second.sum(copy).records, of_what, r))
+    for (std::string& word : words(headers_of_copies(use->second, copy, headers, listed), use->second.sum(copy).records,
+                                   of_what, r, filler.of(use->second, copy)))
       line.push_back(std::move(word));
   }
   return line;
@@ -104,6 +111,13 @@ std::string share(std::uint64_t n, std::uint64_t records) {
   if (n == records) return "100 %";
   const double percent = 100.0 * static_cast<double>(n) / static_cast<double>(records);
   return percent < 0.1 ? "< 0.1 %" : fmt::format("{:.1f} %", std::min(percent, 99.9));
+}
+
+std::string readable_share(std::uint64_t part, std::uint64_t records, Filler filler) {
+  const std::uint64_t readable = records - filler.least;
+  const std::string text = share(part, readable);
+  if (filler.least == filler.most || part >= readable) return text;
+  return text.starts_with('<') ? "> 0 %" : "≥ " + text;
 }
 
 std::string_view kind_title(std::string_view kind) {
@@ -148,10 +162,11 @@ void text_headers(Page& page, const Report& r) {
   title(page, "Headers",
         copies_are_known(r) ? "share of produced records, or else of fetched ones; see kparse headers"
                             : "share of each topic's records that have the header, counting each copy");
+  const FillerRecords filler(r);
   const std::size_t n = std::min(most_topics, rows.size());
   std::vector<std::pair<std::string, std::vector<std::string>>> lines;
   for (std::size_t i = 0; i < n; ++i) {
-    std::vector<std::string> line = words(*rows[i].first, *rows[i].second, r);
+    std::vector<std::string> line = words(*rows[i].first, *rows[i].second, r, filler);
     if (line.size() > most_words) {
       const std::size_t more = line.size() - most_words;
       line.resize(most_words);
