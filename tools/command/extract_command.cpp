@@ -40,8 +40,9 @@ class ExtractCommand final : public Command {
                 "kparse extract --packet 1234-1240 --redact big.pcap -o bug.pcapng\n"
                 "kparse extract --conversation 3 big.pcap connection.pcapng\n"
                 "kparse extract --api Fetch --topic orders --redact big.pcap bug.pcapng\n"
-                "Without --output, the last argument is the file to write. Redaction corrects the checksums and keeps all "
-                "lengths, except those of compressed batches in a selection.\n",
+                "Without --output, the last argument is the file to write. With -o -, the copy goes to standard output. "
+                "Redaction corrects the checksums and keeps all lengths, except those of compressed batches in a "
+                "selection.\n",
             .formats = {},
             .takes = Takes::captures | Takes::limits | Takes::headers,
             .arguments = "CAPTURE... [RESULT]",
@@ -54,7 +55,8 @@ class ExtractCommand final : public Command {
     packets_.add_to(table);
     add_flag(table, "--redact", redact_,
              "Replace keys, values, header values, secrets, configuration values, error messages and all other text "
-             "and bytes. Names, protocol constants, ids and numbers are kept");
+             "and bytes, including the user in a SASL login. Other names, such as those of users in ACLs, are kept, "
+             "as are protocol constants, ids and numbers");
     add_flag(table, "--redact-names", redact_names_,
              "Also replace topics, groups, client ids, users, hosts, addresses and header names");
   }
