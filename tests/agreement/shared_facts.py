@@ -57,18 +57,18 @@ def losses(report):
 
 
 def check_losses(acks):
-    """The old leader has acknowledged the offsets up to 49."""
+    """The old leader has acknowledged the offsets up to 49. The topic's id shows that the next has the same log."""
     write = functools.partial(produce, acks=acks)
-    before = [metadata(0.5, 1, 1), *(write(1 + n, 10 * n) for n in range(5))]
+    before = [metadata(0.5, 1, 1, 12), *(write(1 + n, 10 * n) for n in range(5))]
     for offset, count in (40, 5), (40, 10), (45, 20), (50, 10):
         name, lost = f"acks={acks}: the next leader writes {count} records at {offset}", offset < 50
-        path = capture(before, [metadata(10, 2, 2), write(11, offset, count), write(12, offset + count, 1)])
+        path = capture(before, [metadata(10, 2, 2, 12), write(11, offset, count), write(12, offset + count, 1)])
         report = run.json("report", path)
         errors = [f["rule"] for f in report["findings"] if f["severity"] == "error"]
         run.equal(name, (errors, losses(report)), (["KP-RECORDS-LOST"], 1) if lost else ([], 0))
         run.equal(f"{name}, without lint", losses(run.json("report", "--no-lint", path)), lost)
     # Only the batches show this one.
-    path = capture(before, [metadata(10, 2, 2), write(11, 30, 5)])
+    path = capture(before, [metadata(10, 2, 2, 12), write(11, 30, 5)])
     for selection in (), ("--topic", "orders"), ("--client", "app"):
         run.equal(f"acks={acks}: a single lower write {selection}", losses(run.json("report", *selection, path)), 1)
 

@@ -84,6 +84,12 @@ def task_beat(member, epoch, given, active=None):
     return by_member(member, "StreamsGroupHeartbeat", 0, {"memberEpoch": epoch}, answer)
 
 
+def share_beat(member, interval):
+    answer = {"memberId": member, "memberEpoch": 1, "heartbeatIntervalMs": interval}
+    step = by_member(member, "ShareGroupHeartbeat", 1, {"subscribedTopicNames": ["t"]}, answer)
+    return on(f"{member}-heartbeats", step)
+
+
 def describe(members, protocol="range"):
     group = {"groupId": "g", "groupState": "Stable", "protocolType": "consumer", "protocolData": protocol}
     group["members"] = [{"memberId": name, "memberAssignment": assignment(own)} for name, own in members.items()]

@@ -29,12 +29,25 @@ from coordinator_steps import (
     produce,
     read,
     script,
+    share_beat,
     sync,
     task_beat,
     txn_commit,
 )
 from kit.incident_run import Run
-from verdict import CLIENT, COMPLETE, HIDDEN, OTHER_CLIENT, SERVER, Verdict, causes_in, expect_blame, keep
+from verdict import (
+    CLIENT,
+    COMPLETE,
+    EXPIRED,
+    HIDDEN,
+    LOADING,
+    OTHER_CLIENT,
+    SERVER,
+    Verdict,
+    causes_in,
+    expect_blame,
+    keep,
+)
 
 TIMED_OUT, TOO_LARGE, BIG_METADATA, NOT_COORDINATOR, ILLEGAL_GENERATION, UNKNOWN_MEMBER = 7, 10, 12, 16, 22, 25
 INVALID_TXN_STATE, NON_EMPTY, UNSTABLE, PRODUCER_FENCED, INVALID_RECORD_STATE = 48, 68, 88, 90, 121
@@ -74,6 +87,7 @@ ALONE = [join("a", 1, "a"), sync("a", 1, [0], {"a": [0]})]
 PAIR = [join("b", 1) | SLOW, join("a", 1, "ab"), sync("a", 1, [0], {"a": [0], "b": [1]})]
 SECOND = [*ALONE, join("a", 2, "a"), sync("a", 2, [0], {"a": [0]})]
 STAYS = [heartbeat("a", 1)]
+BLIND = [LOADING]  # GroupCoordinatorService.heartbeat turns COORDINATOR_LOAD_IN_PROGRESS into a success.
 for wrong in {"leader": "c"}, {"protocolName": "sticky"}:
     row("one-generation", [join("a", 1, "ab") | SLOW], join("b", 1), join("b", 1, **wrong))
 for listed in "a", {"a": "t", "b": "other"}:
@@ -81,22 +95,33 @@ for listed in "a", {"a": "t", "b": "other"}:
     row("one-generation", [], join("a", 1, "ab") | SLOW, join("a", 1, listed) | SLOW, [join("b", 1)])
 row("generation-order", SECOND, join("a", 3, "a"), join("a", 1, "a"))
 row("assignment", PAIR, sync("b", 1, [1]), sync("b", 1, [2]))
-row("fenced-generation", SECOND, heartbeat("a", 1, ILLEGAL_GENERATION), heartbeat("a", 1))
+row("fenced-generation", SECOND, heartbeat("a", 1, ILLEGAL_GENERATION), heartbeat("a", 1), legal=BLIND)
 row("fenced-generation", SECOND, commit(5, "a", 2), commit(5, "a", 1))
-row("fenced-generation", ALONE, heartbeat("a", 1), heartbeat("a", 2))
-row("fenced-generation", [*PAIR, join("a", 2, "ab")], heartbeat("b", 1, ILLEGAL_GENERATION), heartbeat("b", 1))
+row("fenced-generation", ALONE, heartbeat("a", 1), heartbeat("a", 2), legal=BLIND)
+OVERTAKEN = [*PAIR, join("a", 2, "ab")]
+row("fenced-generation", OVERTAKEN, heartbeat("b", 1, ILLEGAL_GENERATION), heartbeat("b", 1), legal=BLIND)
 for removal in leave("a"), heartbeat("a", 1, UNKNOWN_MEMBER), join("b", 2, "b", leader="b"):
-    row("fenced-member", [*ALONE, removal], heartbeat("a", 1, UNKNOWN_MEMBER), heartbeat("a", 1))
-row("occupied-group", ALONE, delete_group(NON_EMPTY), delete_group(), STAYS)
+    row("fenced-member", [*ALONE, removal], heartbeat("a", 1, UNKNOWN_MEMBER), heartbeat("a", 1), legal=BLIND)
+row("occupied-group", ALONE, delete_group(NON_EMPTY), delete_group(), STAYS, legal=BLIND)
 row("occupied-group", ALONE, commit(5, error=UNKNOWN_MEMBER), commit(5), [leave("a")])
+LISTED = [*ALONE, list_groups("Stable")]
 for description in (
     describe({}),
     describe({"a": [1]}),
     describe({"a": [0]}, "sticky"),
     list_groups("Empty"),
 ):
-    row("described-group", [*ALONE, list_groups("Stable")], describe({"a": [0]}), description, STAYS)
-row("described-group", [*ALONE, list_groups("Stable")], describe({"a": [0]}), list_groups(), STAYS, legal=[HIDDEN])
+    row("described-group", LISTED, describe({"a": [0]}), description, STAYS, legal=BLIND)
+row("described-group", LISTED, describe({"a": [0]}), list_groups(), STAYS, legal=[HIDDEN, LOADING])
+for cause, before in (
+    ("fenced-generation", SECOND),
+    ("fenced-member", [*ALONE, leave("a")]),
+    ("occupied-group", [*ALONE, delete_group()]),
+    ("described-group", [*ALONE, describe({})]),
+):
+    blame(f"{cause} by a commit", [*before, commit(5, "a", 1)], cause)
+    got = Verdict(run, run.craft("crafted", script([*before, *STAYS, commit(5, "a", 1)], "10.0.0.9")))
+    run.equal(f"{cause} by a commit after a heartbeat", [f["severity"] for f in got.findings], ["error", "notice"])
 row("described-group", [*ALONE, leave("a")], describe({}), describe({"a": [0]}))
 row("foreign-commit", [*PAIR, sync("b", 1, [1])], commit(5, "a", 1), commit(5, "b", 1), rule=CLIENT)
 
@@ -178,6 +203,7 @@ for description in (
 ):
     row("described-transaction", [*OPEN, list_txns(7)], describe_txn(), description, [end_txn(True)])
 row("described-transaction", [*OPEN, end_txn(True)], describe_txn("PrepareCommit"), describe_txn("CompleteAbort"))
+row("described-transaction", [*OPEN, end_txn(True)], describe_txn("CompleteCommit"), list_txns(8), legal=[EXPIRED])
 for outcome in True, False:
     row("transactional-offset", PENDING, read(5), read(8), [end_txn(outcome)], legal=ELSEWHERE)
 row("transactional-offset", PENDING, read(-1, True, errorCode=UNSTABLE), read(5, True), [end_txn(True)])
@@ -204,8 +230,11 @@ check("split batch", [*OPEN[:2], produce(TOO_LARGE), produce(), end_txn(True)])
 
 # Share groups.
 HELD = [acquire("a", 0, 9)]
-row("share-settled", [*HELD, acknowledge("a", 2, 4, ACCEPT)], acquire("b", 5, 9, 2), acquire("b", 4, 9, 2))
-row("delivery-count", [*HELD, acknowledge("a", 0, 9, RELEASE)], acquire("b", 3, 4, 2), acquire("b", 3, 4))
+# Only an empty group can be reset, and a session may end once the heartbeat interval has passed.
+for joined, legal in ([], ELSEWHERE), ([share_beat("a", 5000)], []), ([share_beat("a", 50)], ELSEWHERE):
+    accepted, released = ([*joined, *HELD, acknowledge("a", 2, 4, kind)] for kind in (ACCEPT, RELEASE))
+    row("share-settled", accepted, acquire("b", 5, 9, 2), acquire("b", 4, 9, 2), legal=legal)
+    row("delivery-count", released, acquire("b", 3, 4, 2), acquire("b", 3, 4), legal=legal)
 row(
     "one-holder",
     [*HELD, acquire("b", 0, 9, 2)],

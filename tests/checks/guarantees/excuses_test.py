@@ -35,14 +35,16 @@ from verdict import (
     EXPIRED,
     FORCED_ABORT,
     LOSS,
+    RACED,
     RECREATED,
     REELECTED,
     REMOTE,
     SERVER,
+    Verdict,
     expect_blame,
 )
 
-OUT_OF_ORDER = 45
+NOT_LEADER, OUT_OF_ORDER = 6, 45
 
 run = Run()
 
@@ -58,6 +60,13 @@ def loss(name, steps, *legal, lost):
     incidents = run.json("report", run.folder / "log.pcapng")["incidents"]
     found = [i["summary"] for i in incidents if i["cause"] == "records-lost"]
     run.expect(f"{name}: incidents", len(found) == (0 if legal else 1), found)
+
+
+def proves(name, steps, cause):
+    """The last step turns a notice into an error."""
+    got = Verdict(run, run.craft("log", script(steps)))
+    severities = sorted(finding["severity"] for finding in got.findings)
+    run.equal(name, (got.causes, severities), ({(SERVER, cause)}, ["error", "notice"]))
 
 
 def later(step):
@@ -104,12 +113,13 @@ blame("an id from before the pause", [START, FAR, START, later(ANEW)], "append-o
 blame("writes by id", [START, by_id(FAR), later(by_id(ANEW))], "append-order")
 blame("an id before the first write and in the second", [START, FAR, later(by_id(ANEW))], "append-order")
 blame("an id only after the first write", [by_name(START), FAR, later(START), by_id(ANEW)], "append-order", RECREATED)
-blame("writes 5 ms apart", [START, FAR, ANEW | {"wait": 5}], "append-order")
-blame("writes 50 ms apart", [START, FAR, ANEW | {"wait": 50}], "append-order", RECREATED)
+blame("writes 5 ms apart", [START, FAR, ANEW | {"wait": 5}], "append-order", RECREATED)
 blame("reads by name", [START, fetch(0, 2, AB), fetch(0, 2, moved(CD, 0))], "same-records", RECREATED)
 blame("reads by id", [START, by_id(fetch(0, 2, AB)), by_id(fetch(0, 2, moved(CD, 0)))], "same-records")
 READ = [THIRD_EPOCH, fetch(100, 102, in_epoch(moved(AB, 100), 3), epoch=3), fetch(102, 102, epoch=3)]
-blame("reads in one epoch above 0", [*READ, later(fetch(0, 2, in_epoch(AB, 3), epoch=3))], "watermark-order")
+SAME_EPOCH = later(fetch(0, 2, in_epoch(AB, 3), epoch=3))  # A new topic may have reached it too.
+blame("reads in one epoch above 0", [*READ, SAME_EPOCH], "watermark-order", RECREATED)
+blame("reads by id in that epoch", [*READ, by_id(SAME_EPOCH)], "watermark-order")
 blame("a read in a lower epoch", [*READ, later(fetch(0, 2, AB))], "watermark-order", RECREATED, REELECTED)
 blame("an earlier batch is still there", [*WRITTEN, later(fetch(0, 4, AB, moved(EF, 2)))], "same-records")
 blame("only a later batch is still there", [*WRITTEN, fetch(0, 4, moved(EF, 0), CD)], "same-records", RECREATED)
@@ -128,11 +138,17 @@ STALLED = [START, produce(moved(EF, 88), acks=1), *on(2, NEW_LEADER)]
 loss("failover before the old leader's last write", [*STALLED, LATE, *on(2, BEHIND)], lost=2)
 loss("failover that the old leader denies", [START, LATE, *on(2, NEW_LEADER), START, *on(2, BEHIND)], lost=2)
 BY_EPOCH = [by_name(START), FAR, *on(2, by_name(NEW_LEADER))]
-loss("failover with epochs", [*BY_EPOCH, *on(2, BEHIND)], lost=2)
+loss("failover with epochs", [*BY_EPOCH, *on(2, BEHIND)], RECREATED, lost=2)
+UNNAMED = [START, FAR, *on(2, by_name(NEW_LEADER))]
+loss("an id only before the failover", [*UNNAMED, *on(2, BEHIND)], RECREATED, lost=2)
+loss("an id in later Metadata", [*UNNAMED, *on(2, NEW_LEADER, BEHIND)], lost=2)
+loss("an id in a later Fetch", [*UNNAMED, *on(2, by_id(fetch(90, 90, epoch=1)), BEHIND)], lost=2)
+REDIRECT = by_id(produce(EF, NOT_LEADER, currentLeader={"leaderId": 2, "leaderEpoch": 1}))  # KIP-951
+loss("an id in the refusal that names the new leader", [START, FAR, REDIRECT, *on(2, BEHIND)], lost=2)
 OLD_CLIENT = by_name(NEW_LEADER, 5) | {"instead": "old client"}
-loss("failover that an old client also sees", [*BY_EPOCH, *on(2, OLD_CLIENT, BEHIND)], lost=2)
+loss("failover that an old client also sees", [START, FAR, *on(2, NEW_LEADER, OLD_CLIENT, BEHIND)], lost=2)
 OLD = [by_name(START, 5), FAR, *on(2, by_name(NEW_LEADER, 5))]
-loss("failover with neither", [*OLD, *on(2, BEHIND)], lost=2)
+loss("failover with neither", [*OLD, *on(2, BEHIND)], RECREATED, lost=2)
 loss("empty log on another broker", [*OLD, *on(2, ANEW)], RECREATED, lost=2)
 loss("epoch 0 on another broker", [by_name(START), FAR, *on(2, by_name(metadata(2)), ANEW)], RECREATED, lost=2)
 loss("lower epoch", [by_name(metadata(epoch=5)), FAR, later(by_name(metadata(epoch=1))), ANEW], RECREATED, lost=2)
@@ -150,30 +166,31 @@ KEYLESS = batch(2, "cd", {"key": None})
 SKIPS = fetch(0, 6, AB, EF)
 blame("a hole without keys", [START, produce(AB), produce(KEYLESS), produce(EF), SKIPS], "no-holes", CLEANED)
 blame("a hole whose keys do not come again", [*WRITTEN, produce(EF), SKIPS], "no-holes")
-AT_ONCE = {"wait": 3}  # Too soon for a new topic, so that only the other explanations are left.
-blame("a lookup passes a record", [*WRITTEN, list_offsets(time_of("c"), -1) | AT_ONCE], "time-lookup", CLEANED)
-blame("a lookup has another time", [*WRITTEN, list_offsets(time_of("c"), 2, time_of("d")) | AT_ONCE], "time-lookup")
+# ListOffsets and OffsetForLeaderEpoch have no topic id.
+blame("a lookup passes a record", [*WRITTEN, list_offsets(time_of("c"), -1)], "time-lookup", RECREATED, CLEANED)
+blame("a lookup has another time", [*WRITTEN, list_offsets(time_of("c"), 2, time_of("d"))], "time-lookup", RECREATED)
 EPOCHS = [metadata(epoch=2), fetch(0, 6, in_epoch(AB, 1), in_epoch(CD, 2), epoch=2)]
-blame("an epoch ends late", [*EPOCHS, end_of_epoch(1, 4) | AT_ONCE], "leader-epoch-order", CLEANED)
-blame("an epoch ends early", [*EPOCHS, end_of_epoch(1, 1) | AT_ONCE], "leader-epoch-order")
+blame("an epoch ends late", [*EPOCHS, end_of_epoch(1, 4)], "leader-epoch-order", RECREATED, CLEANED)
+blame("an epoch ends early", [*EPOCHS, end_of_epoch(1, 1)], "leader-epoch-order", RECREATED)
 HELD = fetch(0, 4, AB, stable=2, aborted=[])
 blame("a held offset without a log start", [*WRITTEN, without_start(HELD)], "stable-offset", CLEANED)
 blame("a held offset above the log start", [*WRITTEN, HELD], "stable-offset")
+# Partition.readRecords reads the log start, then the last stable offset, and only then checks the fetch offset.
+HELD_AT_END = by_id(fetch(2, 4, stable=2, aborted=[]))
+blame("an offset that is held once", [*WRITTEN, HELD_AT_END], "stable-offset", CLEANED)
+proves("an offset that is held twice", [*WRITTEN, HELD_AT_END, HELD_AT_END], "stable-offset")
 
 # Tiered storage. Nothing rules it out for an empty response.
 blame("an empty response", [*WRITTEN, by_id(fetch(0, 4))], "progress", REMOTE)
-blame(
-    "the newest is passed", [*WRITTEN, list_offsets(NEWEST, 1, time_of("b")) | AT_ONCE], "time-lookup", CLEANED, REMOTE
-)
-blame("the newest has another time", [*WRITTEN, list_offsets(NEWEST, 3, time_of("c")) | AT_ONCE], "time-lookup")
+PASSED = list_offsets(NEWEST, 1, time_of("b"))
+blame("the newest is passed", [*WRITTEN, PASSED], "time-lookup", RECREATED, CLEANED, REMOTE)
+blame("the newest has another time", [*WRITTEN, list_offsets(NEWEST, 3, time_of("c"))], "time-lookup", RECREATED)
 
-# A producer's state, which expires by the timestamps of its records.
-for how, time, wait, more, legal in (
-    ("fresh records", NOW, 600, {}, []),
-    ("a pause of 8 s", NOW, 8000, {}, []),
-    ("a pause of 12 s", NOW, 12_000, {}, [EXPIRED]),
-    ("old records", NOW - 86_400_000, 600, {}, [EXPIRED]),
-    ("old records in a transaction", NOW - 86_400_000, 600, {"transactional": True}, []),
+# A producer's state. producer.id.expiration.ms may be 1, but an open transaction keeps the state.
+for how, time, more, legal in (
+    ("fresh records", NOW, {}, [EXPIRED]),
+    ("old records", NOW - 86_400_000, {}, [EXPIRED]),
+    ("old records in a transaction", NOW - 86_400_000, {"transactional": True}, []),
 ):
     first = numbered(0, "ab", 0, epoch=1, each={"timestamp": time}, **more)
     for cause, second in (
@@ -181,15 +198,18 @@ for how, time, wait, more, legal in (
         ("sequence-order", numbered(2, "cd", 5, epoch=1, **more)),
         ("producer-epoch-order", numbered(2, "cd", 0, **more)),
     ):
-        blame(f"{cause} after {how}", [START, produce(first), produce(second) | {"wait": wait}], cause, *legal)
+        blame(f"{cause} after {how}", [START, produce(first), by_id(produce(second))], cause, *legal)
+        blame(f"{cause} by name after {how}", [START, produce(first), produce(second)], cause, RECREATED, *legal)
 
 # From Kafka 4.5 on, a new log refuses every sequence number but 0 (KAFKA-15591).
 NEXT_REFUSED = produce(SECOND, OUT_OF_ORDER)
 blame("the next sequence is refused", [START, produce(FIRST), NEXT_REFUSED], "sequence-order", RECREATED)
 blame("the next sequence is refused by id", [START, produce(FIRST), by_id(NEXT_REFUSED)], "sequence-order")
+BEFORE_V4 = NEXT_REFUSED | {"version": 3}  # There is no UNKNOWN_PRODUCER_ID yet.
+blame("the next sequence is refused in v3", [START, produce(FIRST), BEFORE_V4], "sequence-order", RECREATED, EXPIRED)
 # Other producers may have filled a new log beyond the end of the old one.
 FAR_AHEAD = produce(numbered(10, "cd", 50))
-blame("a sequence is skipped at a later offset", [START, produce(FIRST), FAR_AHEAD], "sequence-order", RECREATED)
+blame("a sequence is skipped further on", [START, produce(FIRST), FAR_AHEAD], "sequence-order", RECREATED, EXPIRED)
 
 # Transactions.
 IN_TXN = FIRST | {"transactional": True}
@@ -203,6 +223,16 @@ blame("a commit marker after an abort", [*OPEN, end_txn(False), fetch(0, 3, IN_T
 LISTED = fetch(0, 3, IN_TXN, aborted=[0])
 blame("listed after a commit", [*OPEN, end_txn(True), LISTED], "aborted-list", FORCED_ABORT)
 blame("listed despite a commit marker", [*OPEN, fetch(0, 3, IN_TXN, COMMIT), LISTED], "aborted-list")
+
+# UnifiedLog.lastStableOffset may return the high watermark if that passes the start of a transaction meanwhile.
+UNREPLICATED = [START, *begin(), produce(IN_TXN, acks=1)]
+AT_END, FALLEN = by_id(fetch(2, 2)), by_id(fetch(2, 2, stable=0))
+blame("a stable offset that is too high once", [*UNREPLICATED, AT_END], "open-transaction", RACED)
+proves("a stable offset that is too high twice", [*UNREPLICATED, AT_END, AT_END], "open-transaction")
+blame("a stable offset above a replicated batch", [*OPEN, AT_END], "open-transaction")
+blame("an open transaction is delivered", [*UNREPLICATED, by_id(fetch(0, 2, IN_TXN, aborted=[]))], "open-transaction")
+blame("a stable offset falls after one response", [START, AT_END, FALLEN], "stable-order", RACED)
+blame("a stable offset falls after two", [START, AT_END, AT_END, FALLEN], "stable-order")
 
 # Diskless topics.
 blame("two leaders in epoch 0", [START, *on(2, metadata(leader=2))], "one-leader", DISKLESS)

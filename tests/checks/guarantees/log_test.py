@@ -38,6 +38,7 @@ from verdict import (
     CLIENT,
     COMPLETE,
     DUPLICATE,
+    EXPIRED,
     FORCED_ABORT,
     LOSS,
     RECREATED,
@@ -128,7 +129,7 @@ OPEN = [*begin(), cited(produce(IN_TXN))]
 ABORTED, COMMITTED = [*OPEN, cited(end_txn(False))], [*OPEN, cited(end_txn(True))]
 ABORT, COMMIT = marker(2, "ABORT"), marker(2, "COMMIT")
 NEW_LEADER = metadata(leader=2, epoch=1)
-# These requests name the topic, and epoch 0 is also that of a new topic. The epoch of a Fetch rules out an election.
+# These requests name the topic, and a new topic may have any epoch. The epoch of a Fetch rules out an election.
 NEW_TOPIC, NEW_TERM = [RECREATED], [RECREATED, REELECTED]
 
 # Offsets and bounds.
@@ -207,8 +208,9 @@ row(
 )
 
 # Idempotence.
-row("stored-once", [cited(produce(FIRST))], produce(FIRST), produce(moved(FIRST, 2)))
-row("stored-once", [cited(fetch(0, 4, FIRST))], fetch(2, 4, SECOND), fetch(2, 4, moved(FIRST, 2)))
+FORGOTTEN = [RECREATED, EXPIRED]
+row("stored-once", [cited(produce(FIRST))], produce(FIRST), produce(moved(FIRST, 2)), legal=FORGOTTEN)
+row("stored-once", [cited(fetch(0, 4, FIRST))], fetch(2, 4, SECOND), fetch(2, 4, moved(FIRST, 2)), legal=FORGOTTEN)
 SKIPS = numbered(2, "cd", 5)
 row(
     "sequence-order",
@@ -216,8 +218,9 @@ row(
     produce(SKIPS, OUT_OF_ORDER),
     produce(SKIPS),
     unless(produce(SECOND, OUT_OF_ORDER), RECREATED),
+    legal=FORGOTTEN,
 )
-row("sequence-order", [cited(fetch(0, 4, FIRST))], fetch(2, 4, SECOND), fetch(2, 4, SKIPS))
+row("sequence-order", [cited(fetch(0, 4, FIRST))], fetch(2, 4, SECOND), fetch(2, 4, SKIPS), legal=FORGOTTEN)
 ZOMBIE = numbered(2, "cd", 0)
 row(
     "producer-epoch-order",
@@ -225,8 +228,10 @@ row(
     produce(ZOMBIE, OLD_EPOCH),
     produce(ZOMBIE),
     fetch(2, 4, ZOMBIE),
+    legal=FORGOTTEN,
 )
-row("described-producer", [produce(FIRST), cited(produce(SECOND))], describe_producer(3), describe_producer(1))
+BOTH = [produce(FIRST), cited(produce(SECOND))]
+row("described-producer", BOTH, describe_producer(3), describe_producer(1), legal=[EXPIRED])
 
 # Transactions.
 row("stable-offset", WRITTEN, fetch(0, 4, AB, aborted=[]), fetch(0, 4, AB, stable=2, aborted=[]))
@@ -269,7 +274,7 @@ row(
     "leader-epoch-order",
     EPOCHS,
     fetch(4, 6, in_epoch(EF, 2), epoch=2),
-    fetch(4, 6, in_epoch(EF, 1), epoch=2),
+    unless(fetch(4, 6, in_epoch(EF, 1), epoch=2), RECREATED),
     fetch(0, 6, in_epoch(AB, 2), epoch=2),
 )
 row(
@@ -375,6 +380,7 @@ silent("similar batches", produce(ALIKE[0], TIMED_OUT), produce(ALIKE[1]), fetch
 held(
     "former leader",
     [produce(AB), *on(2, produce(CD), produce(EF)), produce(batch(2, "x"), acks=1)],
+    by_default={"lost": 0},
     acknowledged=7,
     lost=1,
 )

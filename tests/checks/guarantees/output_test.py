@@ -108,9 +108,11 @@ class Output(PartsCase):
         (notice,), (error,) = self.broken(capture), self.broken(*COMPLETE, capture)
         for parts in [self.save("all.kps", capture)], self.shards(1, capture):
             self.assertEqual([f for f in self.merged(*parts)["findings"] if f["rule"] == SERVER], [notice])
-        # Within a few milliseconds, no topic is created again.
-        at_once = {"client": "10.0.0.7:50001", "begin": "20s", "steps": [produce("a", 10), fetch("x")]}
-        parts = self.save("a.kps", capture), self.save("b.kps", self.capture(at_once, name="b.pcapng"))
+        # A batch that is still there rules out a new topic.
+        both = fetch("a")
+        both["answer"]["responses"][0]["partitions"][0]["records"].append(batch("x", 11))
+        proven = self.capture(writer(), reader(both), name="b.pcapng")
+        parts = self.save("a.kps", capture), self.save("b.kps", proven)
         found = [(f["severity"], f["count"]) for f in self.merged(*parts)["findings"] if f["rule"] == SERVER]
         self.assertEqual(found, [(error["severity"], 1), ("notice", 1)])
 

@@ -22,6 +22,8 @@ FORCED_ABORT = "an admin client aborted the transaction"
 OTHER_CLIENT = "another client changed or deleted the offset"
 HIDDEN = "an ACL hides it from that client"
 DISKLESS = "the topic is diskless, so that each zone has its own leader"
+LOADING = "the coordinator was loading the group"
+RACED = "the broker read the last stable offset just as a transaction began"
 
 
 class Verdict:

@@ -103,11 +103,12 @@ class Findings(ProxyTest):
         self.assertEqual(kparse("lint", "--baseline", baseline, "--fail-on", "error", self.recording).returncode, 1)
 
     def test_a_server_that_gives_an_offset_twice_breaks_a_guarantee(self):
-        self.begin("--fail-on", "error")
+        options = "--fail-on", "error", "--set", "KP-RESPONSE-IMPOSSIBLE.complete-history=1"
+        self.begin(*options)
         for number, offset in enumerate((10, 11, 12, 12, 13), 1):
             request = wire.produce(number, {"t": [0]}, records=one_record(number))
             self.exchange(request, wire.produce_response(number, {"t": [(0, 0, offset)]}))
-        ((rule, injected, message),) = self.findings("--fail-on", "error", status=1)
+        ((rule, injected, message),) = self.findings(*options, status=1)
         self.assertEqual((rule, injected), ("KP-RESPONSE-IMPOSSIBLE", False))
         self.assertIn("(append-order)", message)
         self.assertEqual(json.loads((self.folder / "live.json").read_text())["guarantees"]["acknowledged"], 5)

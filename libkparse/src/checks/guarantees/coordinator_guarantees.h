@@ -18,21 +18,21 @@ using namespace excuse;
 inline constexpr Guarantee
     one_generation{"one-generation", "the members of a generation get the same leader and protocol, and the leader gets each of them "
                    "with the metadata that it sent", "GroupMetadataManager.completeClassicGroupJoin"},
-    generation_order{"generation-order", "neither a member's epoch nor the generation of a group with members falls",
-                     "ClassicGroup.initNextGeneration, CurrentAssignmentBuilder.build"},
+    generation_order = Guarantee{"generation-order", "neither a member's epoch nor the generation of a group with members falls",
+        "ClassicGroup.initNextGeneration, CurrentAssignmentBuilder.build"}.unless(loading),
     assignment{"assignment", "SyncGroup gives each member what the leader assigned to it", "GroupMetadataManager.setAndPropagateAssignment"},
-    fenced_generation{"fenced-generation", "Heartbeat, SyncGroup and commits fail with an old generation, and with a generation or epoch "
-                      "that the member was not given", "ClassicGroup.validateOffsetCommit, GroupMetadataManager.validateSyncGroup, "
-                      "validateClassicGroupHeartbeat, throwIfConsumerGroupMemberEpochIsInvalid"},
-    fenced_member{"fenced-member", "they also fail for a member that has left, or was removed or replaced", "ClassicGroup.validateMember"},
-    one_owner{"one-owner", "a heartbeat assigns a partition or an active task only after its previous owner has given it up",
-              "CurrentAssignmentBuilder.computeNextAssignment"},
+    fenced_generation = Guarantee{"fenced-generation", "Heartbeat, SyncGroup and commits fail with an old generation, and with a generation or epoch "
+        "that the member was not given", "ClassicGroup.validateOffsetCommit, GroupMetadataManager.validateSyncGroup, "
+        "validateClassicGroupHeartbeat, throwIfConsumerGroupMemberEpochIsInvalid"}.unless(loading),
+    fenced_member = Guarantee{"fenced-member", "they also fail for a member that has left, or was removed or replaced", "ClassicGroup.validateMember"}.unless(loading),
+    one_owner = Guarantee{"one-owner", "a heartbeat assigns a partition or an active task only after its previous owner has given it up",
+        "CurrentAssignmentBuilder.computeNextAssignment"}.unless(loading),
     subscribed_topics{"subscribed-topics", "a heartbeat assigns only topics to which the member has subscribed",
                       "CurrentAssignmentBuilder.subscribedTopicIds"},
-    occupied_group{"occupied-group", "a group with members is not deleted, and accepts no OffsetCommit from outside",
-                   "ClassicGroup.validateDeleteGroup, validateOffsetCommit"},
+    occupied_group = Guarantee{"occupied-group", "a group with members is not deleted, and accepts no OffsetCommit from outside",
+        "ClassicGroup.validateDeleteGroup, validateOffsetCommit"}.unless(loading),
     described_group = Guarantee{"described-group", "ListGroups has each group with members, and the describe APIs have its protocol and its present "
-        "members with their epochs and assignments", "GroupMetadataManager.listGroups, describeGroups, ConsumerGroup.asDescribedGroup"}.unless(hidden),
+        "members with their epochs and assignments", "GroupMetadataManager.listGroups, describeGroups, ConsumerGroup.asDescribedGroup"}.unless(hidden | loading),
     committed_offset = Guarantee{"committed-offset", "OffsetFetch returns the offset, metadata and leader epoch of the last accepted commit, and no "
         "offset that was refused or deleted", "OffsetMetadataManager.fetchOffsets, deleteOffsets, deleteAllOffsets"}.unless(other_client | hidden),
     transactional_offset = Guarantee{"transactional-offset", "OffsetFetch returns no offset of an open or aborted transaction, and with requireStable "
@@ -43,10 +43,10 @@ inline constexpr Guarantee
     fenced_producer{"fenced-producer", "AddPartitionsToTxn, AddOffsetsToTxn and EndTxn succeed only with the newest producer id and epoch",
                     "TransactionCoordinator.handleAddPartitionsToTransaction, endTransaction"},
     one_outcome{"one-outcome", "EndTxn does not both commit and abort a transaction", "TransactionCoordinator.endTransaction"},
-    described_transaction{"described-transaction", "DescribeTransactions and ListTransactions have the producer, timeout, state and "
-                          "partitions that the coordinator has confirmed", "TransactionCoordinator.handleDescribeTransactions, handleListTransactions"},
-    share_settled{"share-settled", "ShareFetch does not deliver a record again that was accepted or rejected", "SharePartition.acquire"},
-    delivery_count{"delivery-count", "a released record comes back with a higher delivery count", "SharePartition.acquire"},
+    described_transaction = Guarantee{"described-transaction", "DescribeTransactions and ListTransactions have the producer, timeout, state and "
+        "partitions that the coordinator has confirmed", "TransactionCoordinator.handleDescribeTransactions, handleListTransactions"}.unless(expired),
+    share_settled = Guarantee{"share-settled", "ShareFetch does not deliver a record again that was accepted or rejected", "SharePartition.acquire"}.unless(other_client),
+    delivery_count = Guarantee{"delivery-count", "a released record comes back with a higher delivery count", "SharePartition.acquire"}.unless(other_client),
     one_holder{"one-holder", "only the member that acquired a record last can acknowledge it",
                "SharePartition.validateAcknowledgementBatchMemberId"},
     claimed_partition{"claimed-partition", "a member's heartbeat claims only partitions that were assigned to it",

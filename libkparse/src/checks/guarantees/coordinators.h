@@ -5,6 +5,7 @@
 
 #include "checks/guarantees/coordinator_guarantees.h"
 #include "checks/guarantees/history.h"
+#include "kparse/api_key.h"
 #include "model/consumers/groups.h"
 #include "model/error_code.h"
 #include "protocol/decode/read_fields.h"
@@ -60,11 +61,14 @@ class Coordinators final : public Part {
   void confirm(const Group& group);
   /// Whether no other server has since then. That could be a move, another cluster, or a proxy.
   [[nodiscard]] bool has_kept(const Group& group, const Sighting& since) const noexcept;
-  /// Whether the current server has run without a restart or a reload since then. Both lose what is not yet stored, and
-  /// while a coordinator loads, it accepts every Heartbeat.
+  /// Whether the current server has shown no restart or reload since then. Both lose what is not yet stored.
   [[nodiscard]] bool is_steady(const Sighting& since) const noexcept;
   [[nodiscard]] bool holds(const Group& group, const Sighting& since) const noexcept {
     return has_kept(group, since) && is_steady(since);
+  }
+  /// For a request that has succeeded. A coordinator that is loading accepts every classic Heartbeat, and nothing else.
+  [[nodiscard]] Excuses unseen_load() const noexcept {
+    return traffic_.response_key == api_key::heartbeat ? excuse::loading : Excuses{0};
   }
   /// Whether no message of the captured connections to the current server is known to be missing. It is slow.
   [[nodiscard]] bool saw_all(const Sighting& since) const { return survey().missed_ns < since.at.time_ns; }

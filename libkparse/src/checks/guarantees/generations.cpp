@@ -75,7 +75,7 @@ class Generations final : public Check {
       return;
     report(row::fenced_generation, *member.group,
            phrase("accepts generation ", generation, " from the member ", in_quotes(member.id)), round->begun,
-           phrase("began generation ", round->number));
+           phrase("began generation ", round->number), nullptr, coordinators_.unseen_load());
   }
 
   void on_joined(const GroupResponse& response) {

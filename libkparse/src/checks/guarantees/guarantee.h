@@ -18,7 +18,7 @@ namespace kparse::model {
 using Excuses = std::uint16_t;
 namespace excuse {
 inline constexpr Excuses recreated = 1, reelected = 2, cleaned = 4, remote = 8, expired = 16, forced_abort = 32,
-                         other_client = 64, hidden = 128, diskless = 256;
+                         other_client = 64, hidden = 128, diskless = 256, loading = 512, raced = 1024;
 }
 /// Such as "the topic was deleted and created again, or the log was cleaned".
 [[nodiscard]] std::string excuses_text(Excuses excuses);

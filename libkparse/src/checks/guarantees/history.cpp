@@ -17,7 +17,9 @@ std::string excuses_text(Excuses excuses) {
       {excuse::forced_abort, "an admin client aborted the transaction"},
       {excuse::other_client, "another client changed or deleted the offset"},
       {excuse::hidden, "an ACL hides it from that client"},
-      {excuse::diskless, "the topic is diskless, so that each zone has its own leader"}};
+      {excuse::diskless, "the topic is diskless, so that each zone has its own leader"},
+      {excuse::loading, "the coordinator was loading the group"},
+      {excuse::raced, "the broker read the last stable offset just as a transaction began"}};
   std::string text;
   for (const auto& [one, words] : texts)
     if ((excuses & one) != 0) text.append(text.empty() ? "" : ", or ").append(words);

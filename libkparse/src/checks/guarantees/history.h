@@ -14,17 +14,14 @@
 // - Selections from `kparse extract` are not compared. `kparse decode` and the check functions compare a response only
 //   with its request.
 //
-// Topic ids and leader epochs can rule out a recreated topic or a re-elected leader, so recent clients give more
-// certain findings. Nothing in a capture can rule out tiered storage or an ACL.
+// Whatever else could make a contradiction legal is an open excuse until the capture rules it out; the check that opens
+// one says how. A short time rules out nothing, since operators can lower timeouts. A topic id or a surviving batch
+// rules out a recreated topic, and a leader epoch in Fetch a re-elected leader, so recent clients give more certain
+// findings. Nothing in a capture can rule out tiered storage or an ACL.
 //
-// Three rare races in Kafka give false errors:
-// - A coordinator that is still loading accepts a Heartbeat from a removed member or an old generation.
-// - Kafka computes the last stable offset without a lock, so a single response can have a value that is too high.
-// - Records are deleted after Kafka reads the log start offset for a response, but before it reads the last stable
-//   offset. The last stable offset then seems stuck.
-//
-// A recreated topic gives a false error if it reaches its former leader epoch or half its former end offset before the
-// next captured request. So does a recreation or a re-election between two messages that are less than 10 ms apart.
+// One assumption remains: once a response has shown the topic's id under a new leader, requests by name are about that
+// topic. Only a later message could prove it, and a violation is emitted with the message that shows it. Without the
+// assumption, no loss in a failover would be an error for producers before Produce v13.
 #pragma once
 
 #include <concepts>

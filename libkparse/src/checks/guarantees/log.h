@@ -66,6 +66,9 @@ struct LoggedBatch {
 
   [[nodiscard]] bool acknowledged() const noexcept { return acknowledged_at.packet != 0; }
   [[nodiscard]] bool fetched() const noexcept { return fetched_at.packet != 0; }
+  [[nodiscard]] bool is_in_open_transaction() const noexcept {
+    return transaction && transaction->state == LoggedTransaction::State::open;
+  }
   [[nodiscard]] const Stamp& at() const noexcept { return acknowledged() ? acknowledged_at : fetched_at; }
   /// What the response at() has done.
   [[nodiscard]] const char* verb() const noexcept { return acknowledged() ? "acknowledged" : "delivered"; }
@@ -100,13 +103,18 @@ struct Log : Entity {
   std::int64_t served_ns = 0, moved_ns = never_ns;  ///< When it last did, and when it took over.
   struct Bounds {
     RisingOffset replicated, watermark, stable, start;
+    /// The part of `stable` that no race explains. UnifiedLog.lastStableOffset has no lock, so it may pass a
+    /// transaction whose first batch the high watermark passes meanwhile.
+    RisingOffset surely_stable;
     RisingOffset epoch_end;  ///< From OffsetForLeaderEpoch.
   } bounds;                  ///< From that server, in this term.
 
   std::int32_t leader = -1, leader_epoch = -1;
   std::int64_t unknown_ns = never_ns;  ///< When a server last did not know the topic.
-  /// When a new leader was last named with the topic's id, or in an epoch that a new topic does not have.
+  /// When a response first had the topic's id after the newest election. A leader epoch proves nothing, since a new
+  /// topic may reach it too.
   std::int64_t confirmed_ns = never_ns;
+  bool awaits_id = false;             ///< No response has had it since that election.
   bool asked_in_lower_epoch = false;  ///< By the newest Fetch that named it, as in a new topic.
   /// The newest response that still had a batch of an earlier message, and the oldest such message.
   Stamp survived_in, survived_since;
@@ -114,6 +122,15 @@ struct Log : Entity {
   bool produced = false;
   bool relayed = false;                      ///< The capture has both sides of a proxy that changes its batches.
   bool verbatim = false, rewritten = false;  ///< Some batch came back byte for byte; some in another encoding.
+
+  void note_election() noexcept {
+    confirmed_ns = never_ns;
+    awaits_id = true;
+  }
+  /// A response has had the topic's id.
+  void confirm(std::int64_t now_ns) noexcept {
+    if (std::exchange(awaits_id, false)) confirmed_ns = now_ns;
+  }
 
   /// Null if no known batch has this offset.
   [[nodiscard]] LoggedBatch* at(std::int64_t offset) noexcept {

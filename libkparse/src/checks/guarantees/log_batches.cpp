@@ -178,7 +178,7 @@ bool Logs::competes(Log& log, const LoggedBatch& batch) {
           .fact = "had acknowledged another at " + rival->offsets(),
           .remark = "One of them is lost, as acks=1 allows when the leader changes.",
           .lost = lost},
-         log.moved_ns > rival->at().time_ns);
+         log.confirmed_ns != never_ns && log.moved_ns > rival->at().time_ns);
   return true;
 }
 
@@ -282,10 +282,7 @@ bool Logs::dispute(Log& log, LoggedBatch& known, const LoggedBatch& batch, const
   const std::int32_t epoch = known.fetched() ? known.encoding.leader_epoch : log.leader_epoch;
   const bool has_epochs = batch.fetched() && epoch >= 0 && batch.encoding.leader_epoch >= 0;
   const bool new_epoch = has_epochs && batch.encoding.leader_epoch > epoch;
-  if (new_epoch) {
-    begin_term(log);
-    log.confirmed_ns = log.term_ns;
-  }
+  if (new_epoch) begin_term(log);
   // Another leader has other records. A difference in a detail is the server's own doing.
   if (known.term != log.term && (result.same == 0 || new_epoch) && result.difference != "other headers") {
     if (new_epoch || batch.acknowledged() || result.offset == 0) {
@@ -370,6 +367,8 @@ void Logs::on_fetched(const Fetched& fetched) {
   }
   Log* const log = fetched.result.preferred_read_replica < 0 ? of(&fetched.partition) : nullptr;
   if (log == nullptr) return;
+  if (log->awaits_id && fetched.result.error == 0 && traffic_.exchange->version >= first_with_ids)
+    log->confirm(traffic_.now.time_ns);
   // A request that the capture lacks may have moved the offsets of the session.
   const bool certain = !fetched.connection.lost[static_cast<int>(Side::client)];
   emit(LogFetched{*log, fetched.result, batches, certain ? fetched.result.asked_offset : -1,

@@ -25,7 +25,7 @@ class LogBounds final : public Part {
     if (log == nullptr || !logs_.is_bound(*log) || (traffic_.exchange->version == 0 && listed.asked == earliest))
       return;
     if (listed.asked == earliest) return set_start(*log, listed.offset);
-    if (listed.isolation != 0) return set_stable(*log, listed.offset, -1);
+    if (listed.isolation != 0) return set_stable(*log, listed.offset, -1, -1);
     if (traffic_.exchange->version >= first_monotonic && logs_.is_leader(*log)) check_durable(*log, listed.offset);
     set_watermark(*log, listed.offset);
   }
@@ -42,15 +42,18 @@ class LogBounds final : public Part {
     const PartitionFetched& result = fetched.result;
     if (!logs_.is_bound(log)) return;
     if (result.error == error_code::offset_out_of_range && fetched.position >= 0 &&
-        fetched.position <=
-            std::max(logs_.known(log.bounds.watermark).offset, logs_.known(log.bounds.replicated).offset))
+        fetched.position <= logs_.known_watermark(log))
       refusals_[log] = {{fetched.position, history_.here()}, log.term};
     if (result.error != 0 || result.high_watermark < 0) return;
     set_watermark(log, result.high_watermark);
     if (result.log_start_offset >= 0) set_start(log, result.log_start_offset);
-    if (result.last_stable_offset >= 0) set_stable(log, result.last_stable_offset, result.high_watermark);
+    if (result.last_stable_offset >= 0)
+      set_stable(log, result.last_stable_offset, result.high_watermark, fetched.position);
     if (fetched.batches.empty()) return;
-    if (fetched.read_committed) log.bounds.stable.raise(fetched.batches.back().end, history_.here());
+    if (fetched.read_committed) {
+      log.bounds.stable.raise(fetched.batches.back().end, history_.here());
+      log.bounds.surely_stable.raise(fetched.batches.back().end, history_.here());
+    }
     if (fetched.position < 0 || fetched.position >= log.bounds.start.newest.offset) return;
     const SeenOffset start = fetched.position < result.log_start_offset
                                  ? SeenOffset{result.log_start_offset, history_.here()}
@@ -93,32 +96,44 @@ class LogBounds final : public Part {
            phrase("had acknowledged ", batch->offsets(), " with acks=-1"));
   }
 
-  void set_stable(Log& log, std::int64_t offset, std::int64_t watermark) {
+  void set_stable(Log& log, std::int64_t offset, std::int64_t watermark, std::int64_t position) {
     if (const auto earlier = logs_.contradicted(log.bounds.stable, offset)) {
+      const LoggedBatch* const batch = log.at(offset);
+      const bool may_race = !logs_.contradicted(log.bounds.surely_stable, offset) &&
+                            (batch == nullptr || batch->term != log.term || begins_transaction(*batch, offset));
       logs_.report(log, log_guarantee::stable_order, phrase("has the last stable offset ", offset), earlier->at,
-                   phrase("had given all offsets below ", earlier->offset, " as stable"));
+                   phrase("had given all offsets below ", earlier->offset, " as stable"),
+                   may_race ? excuse::raced : Excuses{0});
     } else if (offset <
                std::max({watermark, log.bounds.watermark.newest.offset, log.bounds.replicated.newest.offset})) {
-      check_held(log, offset, watermark);
+      check_held(log, offset, watermark, position);
     }
     log.bounds.stable.raise(offset, history_.here());
+    // The race gives the high watermark.
+    if (offset > log.bounds.surely_stable.newest.offset)
+      log.bounds.surely_stable.raise(offset < watermark ? offset : std::min(offset, logs_.known_watermark(log)),
+                                     history_.here());
   }
 
-  void check_held(Log& log, std::int64_t offset, std::int64_t watermark) {
+  static bool begins_transaction(const LoggedBatch& batch, std::int64_t offset) noexcept {
+    return batch.transactional && !batch.control && batch.base == offset;
+  }
+
+  void check_held(Log& log, std::int64_t offset, std::int64_t watermark, std::int64_t position) {
     constexpr std::int16_t first_with_start = 5;  // Of Fetch.
     // A transaction whose first records were deleted holds it at the log start.
     if (offset > 0 && (watermark < 0 || log.bounds.start.newest.offset < 0 || offset <= log.bounds.start.newest.offset))
       return;
-    if (offset >=
-        std::max({watermark, logs_.known(log.bounds.watermark).offset, logs_.known(log.bounds.replicated).offset}))
-      return;
+    if (offset >= std::max(watermark, logs_.known_watermark(log))) return;
     const LoggedBatch* const batch = log.at(offset);
     if (batch == nullptr || batch->term != log.term || (batch->encoding.legacy && !batch->acknowledged())) return;
-    if (!batch->transactional || batch->control || batch->base != offset)
+    if (!begins_transaction(*batch, offset))
       logs_.report(log, log_guarantee::stable_offset,
                    phrase("holds the last stable offset at ", offset, ", below the high watermark"), batch->at(),
                    phrase(batch->verb(), " a record there that begins no transaction"),
-                   offset > 0 && traffic_.exchange->version < first_with_start ? excuse::cleaned : Excuses{0});
+                   offset > 0 && traffic_.exchange->version < first_with_start
+                       ? excuse::cleaned
+                       : logs_.unseen_deletion(log, offset, position));
   }
 
   void set_start(Log& log, std::int64_t offset) {

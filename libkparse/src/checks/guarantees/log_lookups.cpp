@@ -207,7 +207,8 @@ class LogLookups final : public Part {
         logs_.report(log, log_guarantee::described_producer,
                      phrase("gives producer ", row_.producer_id, " the epoch ", row_.epoch, " and the last sequence ",
                             last_sequence),
-                     batch.at(), phrase("had acknowledged sequence ", sequence, " of epoch ", batch.producer_epoch));
+                     batch.at(), phrase("had acknowledged sequence ", sequence, " of epoch ", batch.producer_epoch),
+                     batch.is_in_open_transaction() ? Excuses{0} : excuse::expired);
       return true;
     });
   }

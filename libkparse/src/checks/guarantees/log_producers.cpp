@@ -8,14 +8,18 @@ namespace {
 
 class LogProducers final : public Part {
  public:
-  explicit LogProducers(Model& model) : history_(model.part<History>()), logs_(model.part<Logs>()), writers_(model) {
+  explicit LogProducers(Model& model)
+      : traffic_(model.part<Connections>()),
+        history_(model.part<History>()),
+        logs_(model.part<Logs>()),
+        writers_(model) {
     model.listen<&LogProducers::on_offered, &LogProducers::on_failed, &LogProducers::on_placed, &LogProducers::on_cut>(
         this);
   }
 
  private:
   static constexpr std::size_t max_writers = 16;
-  /// A producer.id.expiration.ms below this breaks idempotence, since retries take longer.
+  /// After a longer pause, a refused sequence is too likely to be legal even for a notice.
   static constexpr std::int64_t remembered_ns = 10'000'000'000;
   static constexpr std::uint8_t max_in_flight = 5;  ///< A broker remembers as many batches of a producer.
   struct Writer {
@@ -63,7 +67,16 @@ class LogProducers final : public Part {
                                 .claim = phrase("rejects sequence ", batch.sequence, " of producer ", batch.producer_id,
                                                 " as out of order"),
                                 .evidence = last->at(),
-                                .fact = "had acknowledged the sequence just before it"});
+                                .fact = "had acknowledged the sequence just before it",
+                                .open = may_refuse_unknown(*last, batch) ? excuse::expired : Excuses{0}});
+  }
+
+  /// Whether a broker that has forgotten the producer calls its batch out of order. It does before UNKNOWN_PRODUCER_ID
+  /// came with Produce v4, and for a transaction (KIP-890).
+  [[nodiscard]] bool may_refuse_unknown(const LoggedBatch& last, const LoggedBatch& next) const noexcept {
+    constexpr std::int16_t first_with_unknown_producer = 4;
+    return !last.is_in_open_transaction() &&
+           (next.transactional || traffic_.exchange->version < first_with_unknown_producer);
   }
 
   void on_placed(const BatchPlaced& placed) {
@@ -86,26 +99,21 @@ class LogProducers final : public Part {
   static bool is_in_log(const Log& log, const LoggedBatch& batch) noexcept {
     return batch.term == log.term || batch.replicated || batch.fetched();
   }
-  /// A producer's state expires by the timestamps of its records, but not within a transaction.
-  [[nodiscard]] Excuses expiry_after(const LoggedBatch& last, const LoggedBatch& next) const noexcept {
-    constexpr std::int64_t millisecond_ns = 1'000'000;
-    if (last.transactional && !last.control && last.end == next.base) return 0;
-    const std::int64_t written_ms = std::max(last.append_time, last.encoding.max_time);
-    return written_ms > (history_.here().time_ns - remembered_ns) / millisecond_ns ? Excuses{0} : excuse::expired;
+  /// A producer's state may expire at any time, since producer.id.expiration.ms may be 1, but not within a transaction.
+  static Excuses expiry_after(const LoggedBatch& last, const LoggedBatch& next) noexcept {
+    return last.transactional && !last.control && last.end == next.base ? Excuses{0} : excuse::expired;
   }
   static const char* verb(const BatchPlaced& placed) noexcept { return placed.by_fetch ? "delivers" : "acknowledges"; }
 
   void check_order(const BatchPlaced& placed, const LoggedBatch& last) {
     const LoggedBatch& batch = placed.batch;
     const auto report = [&](const Guarantee& broken, const char* what, std::int64_t now, std::int64_t before) {
-      logs_.report(
-          placed.log,
-          {.guarantee = &broken,
-           .claim = phrase(verb(placed), what, now, " of producer ", batch.producer_id, " at offset ", batch.base),
-           .evidence = placed.by_fetch && last.fetched() ? last.fetched_at : last.at(),
-           .fact = phrase("had its", what, before, " at offset ", last.end - 1),
-           .open = expiry_after(last, batch)},
-          /*same_log=*/batch.base == last.end);
+      logs_.report(placed.log, {.guarantee = &broken,
+                                .claim = phrase(verb(placed), what, now, " of producer ", batch.producer_id,
+                                                " at offset ", batch.base),
+                                .evidence = placed.by_fetch && last.fetched() ? last.fetched_at : last.at(),
+                                .fact = phrase("had its", what, before, " at offset ", last.end - 1),
+                                .open = expiry_after(last, batch)});
     };
     if (batch.producer_epoch < last.producer_epoch)
       return report(log_guarantee::producer_epoch, " epoch ", batch.producer_epoch, last.producer_epoch);
@@ -146,6 +154,7 @@ class LogProducers final : public Part {
 
   void on_cut(const LogCut& cut) { writers_.erase(cut.log); }
 
+  const Connections& traffic_;
   const History& history_;
   Logs& logs_;
   Slot<Log, std::vector<Writer>> writers_;

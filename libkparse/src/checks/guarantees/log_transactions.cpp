@@ -143,14 +143,16 @@ class LogTransactions final : public Part {
   void on_fetched(const LogFetched& fetched) {
     const PartitionFetched& result = fetched.result;
     if (result.error != 0 || (result.aborted.empty() && unstable_.find(fetched.log) == nullptr)) return;
-    check_stable(fetched.log, result.last_stable_offset, result.high_watermark);
-    if (result.last_stable_offset < result.high_watermark) check_released(fetched.log, result);
-    if (!fetched.read_committed || fetched.batches.empty()) return;
-    check_stable(fetched.log, fetched.batches.back().end, result.high_watermark, Shown::delivered);
+    const std::int64_t delivered = fetched.read_committed && !fetched.batches.empty() ? fetched.batches.back().end : -1;
+    check_stable(fetched.log, result.last_stable_offset, result.high_watermark, Shown::stated, delivered);
+    if (result.last_stable_offset < result.high_watermark) check_released(fetched);
+    if (delivered < 0) return;
+    check_stable(fetched.log, delivered, result.high_watermark, Shown::delivered, delivered);
     check_list(fetched);
   }
 
-  void check_stable(Log& log, std::int64_t stable, std::int64_t watermark, Shown how = Shown::stated) {
+  /// `delivered` is the end of the records that the response gives a read_committed consumer.
+  void check_stable(Log& log, std::int64_t stable, std::int64_t watermark, Shown how, std::int64_t delivered = -1) {
     std::vector<std::int64_t>* const unstable = unstable_.find(log);
     if (unstable == nullptr) return;
     std::erase_if(*unstable, [&](std::int64_t offset) {
@@ -164,14 +166,19 @@ class LogTransactions final : public Part {
       const bool may_race =
           stable > watermark || (how != Shown::stated && (transaction == nullptr || !is_followed(*transaction)));
       if (!may_race && lacks_marker(log, *batch, watermark)) {
+        // See Log::Bounds::surely_stable. The read itself has no such race.
+        const bool raced = offset >= delivered && (!logs_.is_bound(log) || offset >= logs_.known_watermark(log));
         logs_.report(log, log_guarantee::open_transaction,
                      how == Shown::delivered
                          ? phrase("gives a read_committed consumer records up to offset ", stable - 1)
                          : phrase("has the last stable offset ", stable),
                      batch->at(),
                      phrase(batch->verb(), " ", batch->offsets(), " in an open transaction of producer ",
-                            batch->producer_id, ", which has no marker below offset ", watermark));
-      } else if (transaction != nullptr && transaction->passed_in == nullptr) {
+                            batch->producer_id, ", which has no marker below offset ", watermark),
+                     raced ? excuse::raced : Excuses{0});
+        return !raced;  // The next response may prove it.
+      }
+      if (transaction != nullptr && transaction->passed_in == nullptr) {
         transaction->passed = {offset, history_.here()};
         transaction->passed_in = log.partition;
       }
@@ -193,7 +200,9 @@ class LogTransactions final : public Part {
   }
 
   // Markers may be written long after EndTxn, so only one that was fetched proves the end.
-  void check_released(Log& log, const PartitionFetched& result) {
+  void check_released(const LogFetched& fetched) {
+    Log& log = fetched.log;
+    const PartitionFetched& result = fetched.result;
     const std::int64_t stable = result.last_stable_offset;
     constexpr std::int64_t settling_ns = 1'000'000'000;
     const LoggedBatch* const batch =
@@ -206,7 +215,8 @@ class LogTransactions final : public Part {
       logs_.report(
           log, log_guarantee::stable_offset,
           phrase("holds the last stable offset at ", stable, " for a transaction of producer ", batch->producer_id),
-          transaction->ended_at, transaction->outcome(), result.log_start_offset < 0 ? excuse::cleaned : Excuses{0});
+          transaction->ended_at, transaction->outcome(),
+          result.log_start_offset < 0 ? excuse::cleaned : logs_.unseen_deletion(log, stable, fetched.position));
   }
 
   void check_list(const LogFetched& fetched) {

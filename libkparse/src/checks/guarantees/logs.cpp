@@ -137,7 +137,7 @@ void Logs::on_fetch_asked(const FetchAsked& fetch) {
     if (target.leader_epoch <= std::max((*log)->leader_epoch, 0)) continue;
     begin_term(**log);
     (*log)->leader_epoch = target.leader_epoch;
-    (*log)->confirmed_ns = traffic_.now.time_ns;
+    (*log)->note_election();
   }
 }
 
@@ -186,13 +186,13 @@ void Logs::on_leader_seen(const LeaderSeen& seen) {
   const bool same_epoch = seen.epoch == log.leader_epoch;
   const bool changed = seen.leader != log.leader || (!same_epoch && seen.epoch >= 0);
   if (changed) begin_term(log);
-  const bool has_id = traffic_.exchange != nullptr && traffic_.response_key == api_key::metadata &&
-                      traffic_.exchange->version >= first_metadata_with_ids &&
-                      seen.partition.topic->id_ns < log.served_ns;
-  if (changed && (has_id || seen.epoch > std::max(log.leader_epoch, 0)))
-    log.confirmed_ns = traffic_.now.time_ns;
-  else if (seen.epoch >= 0 && seen.epoch < log.leader_epoch)
-    log.confirmed_ns = never_ns;
+  const Exchange* const request = traffic_.exchange;
+  const bool has_id = request != nullptr && seen.partition.topic->id_ns < log.served_ns &&
+                      (request->api_key == api_key::metadata
+                           ? request->version >= first_metadata_with_ids
+                           : request->api_key <= api_key::fetch && request->version >= first_with_ids);
+  if (changed) log.note_election();
+  if (has_id) log.confirm(traffic_.now.time_ns);
   log.leader = seen.partition.leader;
   log.leader_epoch = seen.partition.leader_epoch;
 }
@@ -213,19 +213,16 @@ void Logs::join(const PartitionsJoined& partitions) {
   by_partition_.erase(partitions.merged);
 }
 
-// Time is no proof, except that no controller deletes and creates a topic within a few milliseconds.
 Excuses Logs::unseen_changes(const Log& log, const Stamp& since) const noexcept {
-  constexpr std::int64_t at_once_ns = 10'000'000;
-  constexpr std::int16_t first_with_ids = 13;  // Of Produce and Fetch.
   const Exchange& request = *traffic_.exchange;
-  if (history_.here().time_ns - since.time_ns < at_once_ns && since.file == history_.here().file) return 0;
+  if (since == history_.here() || since == request.first) return 0;
   const bool by_id = (request.api_key <= api_key::fetch && request.version >= first_with_ids) ||
                      request.api_key == api_key::share_fetch;
   const bool* const has_epochs = request.api_key == api_key::fetch ? has_epochs_.find(*traffic_.connection) : nullptr;
   const bool in_epoch = has_epochs != nullptr && *has_epochs && !log.asked_in_lower_epoch;
-  const bool same_log = (by_id && log.partition->topic->id_ns <= since.time_ns) || (in_epoch && log.leader_epoch > 0) ||
-                        (log.survived_in == history_.here() && log.survived_since.time_ns <= since.time_ns) ||
-                        (since.time_ns < log.term_ns && since.time_ns < log.confirmed_ns);
+  const bool confirmed = since.time_ns < log.term_ns && since.time_ns < log.confirmed_ns;
+  const bool same_log = ((by_id || confirmed) && log.partition->topic->id_ns <= since.time_ns) ||
+                        (log.survived_in == history_.here() && log.survived_since.time_ns <= since.time_ns);
   return static_cast<Excuses>((same_log ? 0 : excuse::recreated) | (in_epoch ? 0 : excuse::reelected));
 }
 
@@ -271,14 +268,11 @@ void Logs::go_back(Log& log, std::int64_t offset, Violation violation) {
       violation.remark = phrase("At least ", lost, lost == 1 ? " acknowledged record is" : " acknowledged records are",
                                 " lost", replicated ? "." : ", as acks=1 allows when the leader fails.");
   }
-  // The loss of the log's tail at another server shows a failover if the clients know neither ids nor epochs, or if a
-  // stalled leader has acknowledged a write after its successor was named.
+  // A stalled leader may have acknowledged a write after its successor was named with the topic's id. That may be long
+  // ago, so the successor must also have kept half of the log.
   const bool failover =
-      across_terms && (log.leader_epoch < 0 || (log.confirmed_ns != never_ns && is_leader(log))) &&
-      log.moved_ns > violation.evidence.time_ns &&
+      across_terms && log.confirmed_ns != never_ns && is_leader(log) && log.moved_ns > violation.evidence.time_ns &&
       offset >= std::max<std::int64_t>(std::max(log.written.highest().offset, log.committed.highest().offset) / 2, 1);
-  // Without topic ids and leader epochs, a failover that loses records can look like a recreated topic. A log that
-  // another broker continues from at least half of its previous end is assumed to be the same log.
   report(log, std::move(violation), failover);
   log.written = {};
   log.committed = {};

@@ -57,6 +57,7 @@ class Logs final : public Part, public Channels<BatchOffered, BatchFailed, Batch
   /// No check visits more batches than this for one event.
   static constexpr int max_visited = 256;
   static constexpr std::int16_t first_metadata_with_ids = 10;
+  static constexpr std::int16_t first_with_ids = 13;  ///< Of Produce and Fetch.
 
   explicit Logs(Model& model);
 
@@ -83,6 +84,17 @@ class Logs final : public Part, public Channels<BatchOffered, BatchFailed, Batch
   [[nodiscard]] SeenOffset known(const RisingOffset& rising) const noexcept {
     if (history_.precedes(rising.newest.at)) return rising.newest;
     return history_.precedes(rising.older.at) ? rising.older : SeenOffset();
+  }
+  /// The high watermark that the leader had reached before the current request, or -1.
+  [[nodiscard]] std::int64_t known_watermark(const Log& log) const noexcept {
+    return std::max(known(log.bounds.watermark).offset, known(log.bounds.replicated).offset);
+  }
+  /// For a last stable offset that seems stuck above the log start. Kafka reads the start first, so records may just
+  /// have been deleted up to it. Then it would refuse a fetch `position` below it, and have the new start next time.
+  [[nodiscard]] Excuses unseen_deletion(const Log& log, std::int64_t stable, std::int64_t position) const noexcept {
+    const bool excluded =
+        stable == 0 || (position >= 0 && position < stable) || known(log.bounds.surely_stable).offset >= stable;
+    return excluded ? Excuses{0} : excuse::cleaned;
   }
   /// The value that this offset in the current response contradicts, which is then forgotten.
   std::optional<SeenOffset> contradicted(RisingOffset& bound, std::int64_t offset) const noexcept {

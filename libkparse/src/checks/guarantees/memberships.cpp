@@ -31,6 +31,16 @@ bool Memberships::is_alive(const Member& member) const noexcept {
              std::min(session_ns, std::int64_t{member.session_timeout_ms} * 1'000'000);
 }
 
+// Kafka requires a session timeout above the heartbeat interval.
+bool Memberships::has_stayed(const Member& member, const Sighting& since) const noexcept {
+  const Standing* const standing = of(member);
+  const Connection* const on = standing != nullptr ? traffic_.find(standing->confirmed.connection) : nullptr;
+  return on != nullptr && traffic_.is_open(*on) && !on->lost[0] && !on->lost[1] && standing->since &&
+         !standing->denial && member.state == Member::State::admitted &&
+         History::is_before(standing->since.at, since.at) &&
+         coordinators_.age_ns(standing->confirmed) < std::int64_t{standing->interval_ms} * 1'000'000;
+}
+
 void Memberships::deny(const Member& member, Denied what, const Guarantee& broken, std::string_view fact,
                        Excuses open) {
   Standing* const standing = standings_.find(member);
@@ -56,16 +66,18 @@ void Memberships::settle_denial(const Member& member, Standing& standing, std::i
   // In the newer protocols, only a member's own heartbeat changes it.
   const bool explained = changed && what != Denied::membership && (standing.kind == GroupKind::classic || !later);
   if (!later && !explained) return;
-  const std::unique_ptr<Suspicion> denial = std::move(standing.denial);
+  std::unique_ptr<Suspicion> denial = std::move(standing.denial);
   // A change may have been lost with the member's previous connection.
   if (explained || (what != Denied::membership && !coordinators_.shares_connection(standing.given))) return;
   if (!coordinators_.holds(*member.group, denial->seen) || !coordinators_.saw_all(standing.confirmed)) return;
+  const Excuses loading = coordinators_.unseen_load();
   report(*denial->guarantee, *member.group,
          phrase("still accepts the member ", in_quotes(member.id),
                 standing.given ? phrase(", which got ", generation_name(standing.kind, standing.generation),
                                         " in packet ", standing.given.at.packet)
                                : ""),
-         denial->seen, denial->fact, nullptr, denial->open);
+         denial->seen, denial->fact, nullptr, static_cast<Excuses>(denial->open | loading));
+  if (loading != 0) standing.denial = std::move(denial);  // Another request may yet prove it.
 }
 
 void Memberships::check_accepted(const Member& member, Standing& standing, std::int32_t generation) {
@@ -76,9 +88,11 @@ void Memberships::check_accepted(const Member& member, Standing& standing, std::
                          ? standing.has_leader
                          : coordinators_.shares_connection(standing.given) && coordinators_.saw_all(standing.given);
   if (!wrong) return;
+  const Excuses loading = coordinators_.unseen_load();
   report(row::fenced_generation, *member.group,
          phrase("accepts ", generation_name(standing.kind, generation), " from the member ", in_quotes(member.id)),
-         std::exchange(standing.given, {}), phrase("gave it ", generation_name(standing.kind, standing.generation)));
+         standing.given, phrase("gave it ", generation_name(standing.kind, standing.generation)), nullptr, loading);
+  if (loading == 0) standing.given = {};  // Otherwise another request may yet prove it.
 }
 
 void Memberships::on_request(const GroupRequest& request) {
@@ -108,6 +122,7 @@ void Memberships::on_response(const GroupResponse& response) {
   const bool gives = !classic || joins(call);
   const std::int32_t generation = gives ? answer.generation : call.generation;
   standing.kind = call.group_kind;
+  standing.interval_ms = answer.heartbeat_interval_ms;
   if (joins(call)) {
     standing.denial.reset();
     standing.has_leader = !answer.leader.empty();

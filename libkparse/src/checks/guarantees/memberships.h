@@ -21,6 +21,7 @@ class Memberships final : public Check {
     Sighting since, confirmed;  ///< The first and the newest success since it last asked to join.
     Sighting given;             ///< Of `generation`.
     std::int32_t generation = -1;
+    std::int32_t interval_ms = -1;  ///< Between heartbeats. The classic protocol does not tell it.
     GroupKind kind = GroupKind::classic;
     bool has_leader = false;  ///< False for a classic member of a KIP-848 group, whose generation is its own epoch.
     bool left = false;        ///< `denial` is the response to its leave.
@@ -33,6 +34,8 @@ class Memberships final : public Check {
   [[nodiscard]] const Standing* of(const Member& member) const noexcept { return standings_.find(member); }
   /// Whether the current server has accepted the member so recently that its session cannot have expired.
   [[nodiscard]] bool is_alive(const Member& member) const noexcept;
+  /// Whether its heartbeats show that it has been in its group from then until now, whatever the session timeout.
+  [[nodiscard]] bool has_stayed(const Member& member, const Sighting& since) const noexcept;
   /// The current response denies something of this member, as `fact` says.
   void deny(const Member& member, Denied what, const Guarantee& broken, std::string_view fact, Excuses open = 0);
 

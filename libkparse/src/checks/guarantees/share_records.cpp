@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Checks the deliveries of a share group's newest records against their acknowledgements (KIP-932).
-#include "checks/guarantees/coordinators.h"
+#include "checks/guarantees/memberships.h"
 #include "kparse/api_key.h"
 
 namespace kparse::model::coordinated {
@@ -9,7 +9,10 @@ namespace {
 class ShareRecords final : public Check {
  public:
   explicit ShareRecords(Model& model)
-      : Check(model), groups_(model.part<Groups>()), partitions_(model.part<Partitions>()) {
+      : Check(model),
+        groups_(model.part<Groups>()),
+        partitions_(model.part<Partitions>()),
+        memberships_(model.part<Memberships>()) {
     for (const std::int16_t key :
          {api_key::alter_share_group_offsets, api_key::delete_share_group_offsets, api_key::delete_groups})
       coordinators_.on_requests(key, [this](const Request&) { shares_.clear(); });
@@ -33,14 +36,17 @@ class ShareRecords final : public Check {
       // A ShareFetch applies its acknowledgements first.
       const bool ordered = coordinators_.precedes(range.seen) || coordinators_.shares_connection(range.seen);
       if ((!settled && !uncounted) || !ordered || !still_holds(range)) continue;
+      // A tool outside the capture can reset the offsets, but only of an empty group.
+      const Excuses open = memberships_.has_stayed(*range.member, range.delivered) ? Excuses{0} : excuse::other_client;
       if (settled) {
         report(row::share_settled, *share->group, phrase("delivers offset ", range.first, " again"), range.seen,
                range.type == accept ? "confirmed that it was accepted" : "confirmed that it was rejected",
-               share->partition);
+               share->partition, open);
       } else {
         report(row::delivery_count, *share->group,
                phrase("delivers offset ", range.first, " with the delivery count ", acquired.delivery_count),
-               range.delivered, phrase("delivered it with ", range.count, " before it was released"), share->partition);
+               range.delivered, phrase("delivered it with ", range.count, " before it was released"), share->partition,
+               open);
       }
     }
     const Sighting here = coordinators_.here();
@@ -118,7 +124,7 @@ class ShareRecords final : public Check {
     if (range.member != nullptr) share.ranges.emplace(range.last, range);
   }
 
-  /// A tool can reset the offsets once the group is empty.
+  /// Once the member has gone quiet, a reset of the offsets is too likely even for a notice.
   [[nodiscard]] bool still_holds(const Range& range) const {
     const Connection* const on = traffic_.find(range.seen.connection);
     return on != nullptr && traffic_.is_open(*on) && range.member->state == Member::State::admitted &&
@@ -135,6 +141,7 @@ class ShareRecords final : public Check {
 
   const Groups& groups_;
   Partitions& partitions_;
+  const Memberships& memberships_;
   std::map<std::pair<std::uint32_t, std::uint32_t>, Share> shares_;
 };
 

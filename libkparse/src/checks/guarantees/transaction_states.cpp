@@ -335,20 +335,20 @@ void TransactionStates::check_description(const Description& described) {
   if (state == nullptr || state->coordinator != traffic_.connection->to || state->changing ||
       !coordinators_.precedes(state->confirmed))
     return;
-  const auto contradict = [&](std::string claim, const Sighting& evidence, std::string fact) {
+  const auto contradict = [&](std::string claim, const Sighting& evidence, std::string fact, Excuses open = 0) {
     if (coordinators_.is_steady(evidence) && coordinators_.saw_all(evidence))
-      report(row::described_transaction, described.name, std::move(claim), evidence, std::move(fact));
+      report(row::described_transaction, described.name, std::move(claim), evidence, std::move(fact), open);
   };
   if (described.detailed && described.producer.id == state->producer.id &&
       described.producer.epoch < state->producer.epoch)
     return contradict("has " + described.producer.name(), state->confirmed,
                       phrase("confirmed epoch ", state->producer.epoch));
-  // The id only changes when it expires, or has used up its epochs.
+  // The id only changes when it expires, or has used up its epochs. The end of an open transaction rules out both.
   constexpr int last_safe_epoch = INT16_MAX / 2;
   if (described.producer.id != state->producer.id && state->producer.epoch < last_safe_epoch &&
-      coordinators_.age_ns(state->confirmed) < session_ns)
+      !state->is(Fate::State::open) && coordinators_.age_ns(state->confirmed) < session_ns)
     return contradict(phrase("has producer id ", described.producer.id), state->confirmed,
-                      "confirmed " + state->producer.name());
+                      "confirmed " + state->producer.name(), excuse::expired);
   if (described.producer == state->producer) {
     if (state->timeout_ms > 0 && described.timeout_ms != state->timeout_ms)
       return contradict(phrase("has a timeout of ", described.timeout_ms, " ms"), state->confirmed,

@@ -12,8 +12,9 @@ namespace kparse::lint {
 inline constexpr RuleOption complete_history{"complete-history", 0, "",
                                              "1 says that the capture has every client, and that the server neither "
                                              "cleans a log, nor moves it to other storage, "
-                                             "nor forgets a producer, and has no ACLs and no diskless topics. Notices "
-                                             "of this rule and of KP-RECORDS-LOST then become errors"};
+                                             "nor forgets a producer, nor reloads a coordinator, and has no ACLs and "
+                                             "no diskless topics. Notices of this rule and of KP-RECORDS-LOST then "
+                                             "become errors"};
 
 class Trust {
  public:
