@@ -5,8 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "analysis/render/json_text.h"
-#include "base/support/ascii.h"
 #include "command/shared/json_source.h"
 #include "kparse/encode.h"
 #include "kparse/json.h"
@@ -77,8 +75,6 @@ void messages(Bytes input) {
   static JsonDump people({.record_limits = {.max_batch = 1u << 20}});
   (void)people.body(json, m, chosen.version, body);
   KPARSE_HOLDS(is_json(json.view()));
-  Paper paper;
-  analysis::write_json_as_text(paper, text(Copy(bytes_of(json.view()))), 2, analysis::Painter(input.size() % 2 == 0));
 
   // What was read without a complaint is the same after writing and reading it.
   static JsonDump exact({.show_secrets = true, .unknown_tags = true, .decoded = false, .records = RecordsAs::base64});

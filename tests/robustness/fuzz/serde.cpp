@@ -5,10 +5,13 @@
 #include <array>
 #include <string>
 
+#include "analysis/render/json_text.h"
+#include "base/support/ascii.h"
 #include "base/support/json_dom.h"
 #include "base/wire/schema_id.h"
 #include "input.h"
 #include "kparse/json.h"
+#include "paper.h"
 #include "targets.h"
 
 namespace kparse::fuzz {
@@ -20,6 +23,10 @@ void check_json(std::string_view json) {
   document.Parse<rapidjson::kParseValidateEncodingFlag | rapidjson::kParseNumbersAsStringsFlag>(
       std::string(json).c_str());
   KPARSE_HOLDS(!document.HasParseError());
+  // The text of `dump` has a reader of its own.
+  Paper paper;
+  const Copy object(bytes_of(R"({"value":)" + std::string(json) + "}"));
+  analysis::write_json_as_text(paper, text(object), 2, analysis::Painter(json.size() % 2 == 0));
 }
 
 void check_result(const DecodedValue& result) {
