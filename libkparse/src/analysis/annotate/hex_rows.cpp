@@ -66,7 +66,7 @@ void HexRows::write(Bytes bytes, std::size_t depth, std::string_view label, std:
     std::array<char, 64> start{};
     char* end = i < rows ? put_offset(start.data(), from) : start.data();
     if (i + 1 == rows && rows < needed) {
-      end = fmt::format_to(end, " ... {} more bytes", bytes.size() - from);
+      end = std::ranges::copy(" ... " + std::to_string(bytes.size() - from) + " more bytes", end).out;
     } else if (i < rows) {
       for (std::size_t at = from; at < std::min(bytes.size(), from + bytes_per_row); ++at) {
         *end++ = ' ';
