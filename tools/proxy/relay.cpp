@@ -126,8 +126,7 @@ void Relay::pass_foreign_protocol(Side from) {
                                    protocol.empty() ? "bytes that are not a Kafka message" : protocol));
   }
   input.passing = forever;
-  input.redact_passing =
-      from == Side::client ? client_authenticates_ || (seen_request_ && !past_login_) : broker_authenticates_;
+  input.redact_passing = from == Side::client ? client_authenticates_ || seen_request_ : broker_authenticates_;
   if (!seen_request_) requests_.passing = responses_.passing = forever;
   // Nothing tells any more which requests have had their response.
   if (from == Side::broker) abandon_pending();

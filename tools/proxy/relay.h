@@ -144,7 +144,7 @@ class Relay {
   std::size_t forwarded_ = 0;    ///< How many bytes of the request buffer the broker has been given already.
   bool drops_requests_ = false;  ///< A fault has ended the way to the broker.
   bool seen_request_ = false;
-  bool past_login_ = false;  ///< There has been a request that is not part of a login.
+  bool secret_may_follow_ = false;  ///< A request with secrets did not decode, so its size may have been too small.
   /// Until when an incomplete first request is held back. After that it may be another protocol's.
   std::optional<Clock::time_point> hold_until_;
   bool responses_done_ = false;

@@ -115,9 +115,9 @@ void Relay::handle_request(MutableBytes frame, bool whole) {
     mechanism_ = guess;
     client_authenticates_ = broker_authenticates_ = true;
   }
-  // After a wrong size field, the login may be anywhere in what follows.
-  const bool may_hide_login =
-      seen_request_ && !past_login_ && !whole && !is_request && size_of_malformed_request(frame) != frame.size();
+  // After a wrong size field, a secret may be anywhere in what follows.
+  const bool may_hide_secret = seen_request_ && !is_request &&
+                               (secret_may_follow_ || (!whole && size_of_malformed_request(frame) != frame.size()));
   seen_request_ = true;
   const bool is_token = client_authenticates_ && !is_request;
   const MutableBytes body = content.subspan(header.error ? std::min<std::size_t>(content.size(), 8) : header.size);
@@ -132,18 +132,21 @@ void Relay::handle_request(MutableBytes frame, bool whole) {
   if (!context_.show_secrets) {
     if (is_token) {
       redact_token(mechanism_, content, true);
-    } else if (may_hide_login) {
+    } else if (may_hide_secret) {
       redact_all(content);
       mark_overwritten(comment);
+      requests_.redact_passing = true;
     } else if (requests_.redact_passing && header.error) {
       redact_all(body);
       mark_overwritten(comment);
+      secret_may_follow_ = true;
     } else if (requests_.redact_passing &&
                redact_body(*header.api->request, header.version, mechanism_, SecretWords(), body, context_.body)) {
       // With a wrong length, the client id or a tagged field takes in a part of the body.
       const std::size_t usual_header = 10 + header.client_id.size() + 1;
       if (header.size > usual_header) redact_all(content.subspan(usual_header));
       mark_overwritten(comment);
+      secret_may_follow_ = true;
     }
   }
   if (is_token || requests_.redact_passing) mark_encryption(comment);
@@ -168,7 +171,6 @@ bool Relay::track_request(const RequestHeader& header, Bytes body, bool whole, s
     client_authenticates_ = broker_authenticates_ = true;
   } else if (!is_part_of_login(header.api_key)) {
     client_authenticates_ = false;
-    past_login_ = past_login_ || looks_like_request(header);
   }
   if (drops_requests_) return false;
 

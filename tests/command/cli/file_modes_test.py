@@ -151,6 +151,7 @@ class Configuration(KparseCase):
         os.chown(self.config, OWNER, GROUP)
         self.run_kparse("lint", "--quiet", CAPTURE)
         self.assertRegex(self.said, r"\.kparse\.toml: not used, because it belongs to another user.*--config")
+        self.assertEqual(self.said.count("not used"), 1)
         self.run_kparse("lint", "--config", self.config, CAPTURE, status=1)
         self.run_kparse("lint", CAPTURE, status=1, SUDO_UID=str(OWNER), SUDO_GID=str(GROUP))
 

@@ -200,7 +200,7 @@ class UrlCredentials(KparseCase):
         )
         for option, value in ("--key", url), ("--value", url), ("--header", f"from={url}"):
             found = self.run_kparse("records", "--client", url, option, value, "-f", "http://a?k=%k", capture)
-            self.assertEqual(found.strip(), f"http://a?k={url}")
+            self.assertEqual(found.strip(), "http://a?k=https://user:********@host/a?b=c")
 
 
 if __name__ == "__main__":

@@ -100,6 +100,10 @@ class SameAnswer(ProxyTest):
     def test_size_that_counts_itself(self):
         self.check(numbers("i", len(VALID)) + VALID[4:], "counts-itself", "size", 0, VALID[:4].hex())
 
+    def test_size_that_is_too_small(self):
+        finding, *_ = [f for f in lines(self.record(numbers("i", len(VALID) - 5) + VALID[4:])) if "mistakes" in f]
+        self.assertIn("the size field is too small", finding["message"])
+
     def test_record_length_without_zigzag(self):
         self.check(produce(bytes([len(RECORD)]) + RECORD), "not-zigzag", "batches[0].records[0].length", 106, "16")
 

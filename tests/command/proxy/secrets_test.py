@@ -191,6 +191,18 @@ class Secrets(ProxyTest):
         self.assertNotIn(b"hunter2", self.recording.read_bytes())
         self.assertIn(b"alice", self.recording.read_bytes())
 
+    def test_a_password_beyond_a_size_that_is_too_small(self):
+        self.start()
+        for value in ("hunter2" * 3, "\0\0\0\x15" + "hunter2" * 3):
+            entry = string("ssl.key.password") + string(value)
+            request = wire.request(wire.ALTER_CONFIGS, 0, 2, array([b"\4" + string("1") + array([entry])]) + b"\0")
+            self.connect()
+            self.send(wire.heartbeat(1) + numbers("i", len(request) - 5 - len(value)) + request[4:])
+            self.client.close()
+            self.assertEqual(self.broker.recv(1), b"")
+        self.stop()
+        self.assertNotIn(b"hunter2", self.recording.read_bytes())
+
     def test_a_login_behind_a_wrong_size_field(self):
         self.start()
         self.connect()

@@ -83,11 +83,20 @@ TEST(Credentials, UrlsOfDriversAndJsonEncoders) {
   for (const char* value :
        {R"({"u":"postgres:\/\/app:XX@db\/x"})", R"({"u":"https://h/?a=1\u0026access_token=XX\u0026b=2"})",
         R"({"u":"https://h/?password\u003dXX"})", R"({"u":"\u0022https://h/?token\u003DXX\u0022"})",
-        "jdbc:db2://h:50000/db:password=XX;", "jdbc:oracle:thin:scott/XX@db", "jdbc:oracle:oci:scott/XX@db"})
+        "jdbc:db2://h:50000/db:password=XX;", "jdbc:oracle:thin:scott/XX@db", "jdbc:Oracle:oci:scott/XX@db",
+        "jdbc:oracle:thin:@db?password=XX", "jdbc:derby:db;password=XX", "jdbc:h2:mem:x;PASSWORD=XX"})
     expect_masked("k", value);
   EXPECT_EQ(masked_value("k", "postgres://app:2024#pw@db"), "postgres://app:*******@db");
   EXPECT_EQ(masked_value("k", "jdbc:sqlserver://h;password={a;b}} c};user=a"),
             "jdbc:sqlserver://h;password=*********;user=a");
+}
+
+TEST(Credentials, UrlsInJsonInsideAJsonString) {
+  for (const char* value :
+       {R"({"p":"{\"u\":\"postgres:\\\/\\\/app:XX@db\\\/x\"}"})", R"({"p":"{\"u\":\"postgres:\\/\\/app:XX@db\\/x\"}"})",
+        R"({"p":"{\"u\":\"https://h/?a=1\\u0026access_token=XX\\u0026b=2\"}"})",
+        R"({"p":"{\"u\":\"https://h/?password\\u003dXX\"}"})", R"({"p":"{\"u\":\"https:\\/\\/h:443\\/ann@h\"}"})"})
+    expect_masked("k", value);
 }
 
 TEST(Credentials, JsonBehindASchemaPrefix) {
@@ -131,6 +140,7 @@ TEST(Credentials, DecodedValuesStayJson) {
   const DecodedValue value = masked.around(&decoder, false)->decode("t", {}, RecordPart::value);
   EXPECT_EQ(value.json, R"(["pg://a:**@db","-----BEGIN PRIVATE KEY-----****\"",1])");
   EXPECT_EQ(value.readable, R"("pg://a:**@db")");
+  EXPECT_EQ(masked.decode("t", {}, RecordPart::key).readable, R"("pg://a:**@db")");
   EXPECT_EQ(masked.around(&decoder, true), &decoder);
 }
 

@@ -29,8 +29,8 @@ MOST_GROWTH = 12.5  # Sorting and search trees add up to log(MANY) / log(FEW), w
 REPORT = ["report", "--no-config", "--details", "--threads", "1", "--format", "json"]
 # Under this budget, MANY values overflow every table that depends on it.
 BUDGET_MIB = 8
-# Packet buffers, and the tables with a fixed limit. The budget does not cover open connections either.
-OUTSIDE_BUDGET_MIB, CONNECTION_MIB = 24, 20 / 1024
+# Packet buffers, and the tables with a fixed limit. Even a small budget allows so many open connections.
+OUTSIDE_BUDGET_MIB, CONNECTIONS, CONNECTION_MIB = 24, 2_048, 20 / 1024
 
 # Each case, and the cause, rule or limit that shows that its traffic had the intended effect.
 # Together, the first five send every kind through every API. A kind shares its case only with those that do not
@@ -194,7 +194,7 @@ def check_case(kparse, count, case, work, empty_mib):
         yield f"the cost grows from {few:,} to {many:,}; --functions shows where"
     if used > BUDGET_MIB and not limits:
         yield "it exceeds the budget, and does not say what it left out"
-    if used > BUDGET_MIB + OUTSIDE_BUDGET_MIB + ("host" in kinds) * MANY * CONNECTION_MIB:
+    if used > BUDGET_MIB + OUTSIDE_BUDGET_MIB + ("host" in kinds) * CONNECTIONS * CONNECTION_MIB:
         yield f"some table has no limit; these were reached: {limits}"
 
 

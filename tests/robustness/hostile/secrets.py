@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """Secrets planted in captures come out nowhere: SASL tokens of all mechanisms, delegation tokens, SCRAM credentials,
 sensitive configs, in requests, answers, envelopes, records of the metadata log; credentials in record headers, in
-Connect's records, in URLs, PEM keys and error messages; whole, cut by the snapshot length, with
+Connect's records and group data, in URLs, PEM keys and error messages; whole, cut by the snapshot length, with
 packets lost, begun in the middle. All commands in all formats; raw, base64 at any alignment, hex.
 
 usage: secrets.py KPARSE
@@ -126,13 +126,40 @@ def records_with_credentials():
     attributes = [["ce_specversion", "1.0"], ["ce_id", "1"], ["ce_source", "/s"], ["ce_type", "t"], ["ce_authtoken", secret("attribute")]]
     records += [{"value": {"hex": (b"\xff\1\6Cookie" + struct.pack(">i", len(cookie)) + cookie + b"payload").hex()}},
                 {"value": json.dumps(event), "headers": attributes},
-                {"value": f'\0\0\0\0\1["amqp://app:{secret("JSON behind a schema id")}@mq"]'}]
+                {"value": f'\0\0\0\0\1["amqp://app:{secret("JSON behind a schema id")}@mq"]'},
+                {"key": json.dumps(["jdbc", {"url": f"jdbc:pg://a:{secret('URL in a key')}@db"}]), "value": "1"},
+                {"key": f"pg://a:{secret('URL in a long key')}{'x' * 300}@db", "value": "1"}]
     for codec in ("none", "snappy"):
         batches = [{"codec": codec, "records": records}]
         yield [{"request": "Produce", "version": 9, "body": {"acks": -1, "topicData": [{"name": "t", "partitionData": [{"records": batches}]}]},
                 "answer": {"responses": [{"name": "t", "partitionResponses": [{"index": 0, "baseOffset": 0}]}]}},
                {"request": "Fetch", "version": 4, "body": {"topics": [{"topic": "t", "partitions": [{"partition": 0, "fetchOffset": 0}]}]},
                 "answer": {"responses": [{"topic": "t", "partitions": [{"partitionIndex": 0, "highWatermark": 9, "records": batches}]}]}}]
+
+
+def connect_payloads(place):
+    """A worker's metadata and assignment, in version 0 of ConnectProtocol."""
+    def url(name):
+        text = f"http://a:{secret(f'{name} {place}')}@w:8083/".encode()
+        return struct.pack(">H", len(text)) + text
+
+    return {"connect-metadata": b"\0\0" + url("worker URL") + bytes(8),
+            "connect-assignment": b"\0\0\0\0\0\1m" + url("leader URL") + bytes(12)}
+
+
+def connect_groups():
+    """The second connection does not show the protocol type."""
+    metadata, assignment = ({"hex": data.hex()} for data in connect_payloads("in a group").values())
+    sync = {"request": "SyncGroup", "version": 3, "answer": {"assignment": assignment},
+            "body": {"groupId": "g", "memberId": "m", "assignments": [{"memberId": "m", "assignment": assignment}]}}
+    yield [{"request": "JoinGroup", "version": 5,
+            "body": {"groupId": "g", "protocolType": "connect", "protocols": [{"name": "default", "metadata": metadata}]},
+            "answer": {"protocolName": "default", "leader": "m", "memberId": "m", "members": [{"memberId": "m", "metadata": metadata}]}},
+           sync,
+           {"request": "DescribeGroups", "version": 0, "body": {"groups": ["g"]}, "answer": {"groups": [
+               {"groupId": "g", "protocolType": "connect",
+                "members": [{"memberId": "m", "memberMetadata": metadata, "memberAssignment": assignment}]}]}}]
+    yield [{**sync, "body": {**sync["body"], "groupId": "other"}}]
 
 
 def unread_records():
@@ -232,7 +259,8 @@ def main():
     kparse = os.path.abspath(sys.argv[1])
     checked = wrong = 0
     with tempfile.TemporaryDirectory() as work:
-        all_steps = [*conversations(kparse), envelope(kparse), *records_with_credentials(), *repeated_in_errors()]
+        all_steps = [*conversations(kparse), envelope(kparse), *records_with_credentials(), *repeated_in_errors(),
+                     *connect_groups()]
         connections = [{"steps": s} for s in all_steps]
         whole = os.path.join(work, "whole.pcapng")
         craft(kparse, {"connections": connections}, whole)
@@ -292,6 +320,13 @@ def main():
     if b"Value not specified" not in lines or any(found(lines, name) for name in planted):
         wrong += 1
         print(f"decode --batch: {lines}")
+    for kind, data in connect_payloads("in a payload").items():
+        hidden, shown = (subprocess.run([kparse, "decode", "--payload", kind, *options], input=data.hex().encode(),
+                                        capture_output=True, check=True).stdout for options in ([], ["--secrets", "show"]))
+        checked += 1
+        if b'"http://a:(redacted)@w:8083/"' not in hidden or any(found(hidden, name) for name in planted) or b"http://a:Zq" not in shown:
+            wrong += 1
+            print(f"decode --payload {kind}: {hidden}, {shown}")
     sys.exit(conclude(checked, wrong))
 
 

@@ -72,7 +72,7 @@ class Decode final : public Command {
     add_flag(table, "--binary", binary_, "The file holds the bytes themselves, even if it looks like text");
     add_flag(table, "--records", records_, "The bytes are record batches");
     add_flag(table, "--header-set", header_set_, "The bytes are the headers of one record, from their count on");
-    add_text(table, {"--payload", "KIND", "The bytes are the content of a field, such as consumer-assignment. Nothing in it is redacted"},
+    add_text(table, {"--payload", "KIND", "The bytes are the content of a field, such as consumer-assignment"},
              payload_)
         .kind = Option::Kind::optional_value;
     add_integer(table, {"--api-key", "N", "With --payload coordinator-value: the record type in its key"}, job_.api_key);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Protocol type "connect". Source: ConnectProtocol (version 0) and IncrementalCooperativeConnectProtocol (1, 2),
 // KIP-415, KIP-507.
+#include <new>
+
 #include "protocol/dump/plain_reader.h"
 
 namespace kparse {
@@ -43,12 +45,20 @@ void connectors(JsonWriter& out, Reader& in, std::string_view connectors_name, s
   pick(out, in, Pick::tasks);
 }
 
-void write_assignment(JsonWriter& out, Reader& in) noexcept {
+void url_member(const PayloadOut& to, std::string_view name, std::string_view url) noexcept try {
+  if (to.shared.options.show_secrets || !holds_credential(url, Forms::certain)) return member(to.json, name, url);
+  member(to.json, name, without_secrets(url, {}, SIZE_MAX));
+} catch (const std::bad_alloc&) {
+  to.json.fail();
+}
+
+void write_assignment(const PayloadOut& to, Reader& in) noexcept {
+  JsonWriter& out = to.json;
   const auto version = in.be<std::int16_t>();
   out.begin_object();
   number_member<std::int16_t>(out, in, "error");
   text_member(out, in, "leader");
-  text_member(out, in, "leaderUrl");
+  if (const std::string_view url = plain_text(in); in.ok()) url_member(to, "leaderUrl", url);
   number_member<std::int64_t>(out, in, "configOffset");
   if (in.ok()) connectors(out, in, "connectors", "tasks");
   if (version > 0 && in.ok()) {
@@ -70,7 +80,7 @@ void write_assignment(JsonWriter& out, Reader& in) noexcept {
 PayloadResult connect_assignment(const PayloadOut& to, Bytes b) noexcept {
   Reader in(b, Limit::payload);
   if (b.size() < 4) return {.error = {.code = Code::truncated, .limit = Limit::payload, .need = 4, .have = b.size()}};
-  write_assignment(to.json, in);
+  write_assignment(to, in);
   return result_of(in, true);
 }
 
@@ -82,14 +92,14 @@ PayloadResult connect_metadata(const PayloadOut& to, Bytes b) noexcept {
   if (!in.ok()) return {.error = in.error()};
   JsonWriter& out = to.json;
   out.begin_object();
-  member(out, "url", url);
+  url_member(to, "url", url);
   member(out, "configOffset", offset);
   if (version > 0) {
     const Bytes allocation = plain_bytes(in);
     Reader inner(allocation, Limit::payload);
     if (in.ok()) out.key("allocation");
     if (in.ok() && allocation.empty()) out.null();
-    if (!allocation.empty()) write_assignment(out, inner);
+    if (!allocation.empty()) write_assignment(to, inner);
     if (!inner.ok() && !allocation.empty()) in.fail(inner.error().code, inner.error().need, inner.error().have);
   }
   out.end_object();

@@ -5,6 +5,7 @@
 #include "protocol/dump/json_sink.h"
 #include "kparse/convert.h"
 #include "protocol/dump/payload.h"
+#include "protocol/schema/value_credentials.h"
 
 namespace kparse {
 namespace {
@@ -97,8 +98,9 @@ PayloadDecoded decode_payload(JsonDump& dump, JsonWriter& out, PayloadGuide& gui
   const PayloadKind kind = guide.kind_of(f);
   const PayloadResult result = guided_payload({dump.impl(), out, true, 1}, guide, f, v);
   if (!result.any) out.truncate(before);
-  return {
-      .done = result.any, .secret = may_hide_secret(kind, result, dump.options().show_secrets), .error = result.error};
+  const bool show = dump.options().show_secrets;
+  const bool secret = may_hide_secret(kind, result, show) || (!show && member_data_holds_credential(f, v));
+  return {.done = result.any, .secret = secret, .error = result.error};
 } catch (const std::bad_alloc&) {
   out.fail();
   return {.secret = true, .error = {.code = Code::noMemory}};
@@ -106,14 +108,15 @@ PayloadDecoded decode_payload(JsonDump& dump, JsonWriter& out, PayloadGuide& gui
 
 void JsonSink::sibling(const Field& f, Bytes v, std::size_t from, std::size_t to) {
   const PayloadKind kind = guide_.kind_of(f);
-  if (kind == PayloadKind::none || (!to_.siblings && !holds_message(kind))) return;
+  const bool has_credential = !shared_.options.show_secrets && member_data_holds_credential(f, v);
+  if (!has_credential && (kind == PayloadKind::none || (!to_.siblings && !holds_message(kind)))) return;
   const std::size_t before = out_.size();
   out_.key(f.name, ".decoded");
   PayloadResult result;
   if (to_.depth < max_payload_depth)
     result = guided_payload({shared_, out_, to_.siblings, to_.depth + 1}, guide_, f, v);
   if (!result.any || !to_.siblings) out_.truncate(before);
-  if (!may_hide_secret(kind, result, shared_.options.show_secrets)) return;
+  if (!has_credential && !may_hide_secret(kind, result, shared_.options.show_secrets)) return;
   secret_ = true;
   (void)out_.replace(from, to, redacted_text);
 }

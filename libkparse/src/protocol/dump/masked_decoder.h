@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Hides the credentials that appear only when a binary value has been decoded by its schema.
+// Hides the credentials that appear only when a binary key or value has been decoded by its schema.
 #pragma once
 
 #include <string>
@@ -19,13 +19,17 @@ class MaskedDecoder final : public ValueDecoder {
 
   [[nodiscard]] DecodedValue decode(std::string_view topic, const Record& record, RecordPart part) override {
     DecodedValue value = decoder_->decode(topic, record, part);
-    if (part == RecordPart::key) return value;
-    value.json = masked(value.json, json_);
-    value.readable = masked(value.readable, readable_);
+    Copies& copies = part == RecordPart::key ? key_ : value_;
+    value.json = masked(value.json, copies.json);
+    value.readable = masked(value.readable, copies.readable);
     return value;
   }
 
  private:
+  struct Copies {
+    std::string json, readable;
+  };
+
   /// The result is still JSON, because these forms neither leave a string nor split an escape.
   static std::string_view masked(std::string_view json, std::string& copy) {
     if (!holds_credential(json, Forms::certain)) return json;
@@ -36,7 +40,7 @@ class MaskedDecoder final : public ValueDecoder {
   }
 
   ValueDecoder* decoder_ = nullptr;
-  std::string json_, readable_;
+  Copies key_, value_;
 };
 
 }  // namespace kparse

@@ -11,7 +11,7 @@
 #include <utility>
 
 #include "protocol/records/record_cursor.h"
-#include "protocol/schema/credentials.h"
+#include "protocol/schema/value_credentials.h"
 
 namespace kparse {
 
@@ -21,7 +21,7 @@ struct EntryField {
   std::int64_t number = 0;  ///< Of data: its declared size, which is negative for null.
   bool is_data = false;
   Bytes data = {};
-  bool holds_credential = false;  ///< Of a value or a header's value.
+  bool holds_credential = false;  ///< Of a key, a value or a header's value.
 
   [[nodiscard]] bool is_cut() const noexcept { return is_data && number > std::ssize(data); }
 };
@@ -100,6 +100,7 @@ class EntryFields {
     const Bytes encoded = take(width + static_cast<std::size_t>(size));
     const std::string_view content = text(encoded.subspan(width));
     const bool secret = name == "header value" ? is_secret_header(last_key_, content)
+                        : name == "key"        ? key_holds_credential(content)
                                                : name == "value" && value_holds_credential(last_key_, content);
     last_key_ = content;
     report_({name, encoded, length, true, encoded.subspan(width), secret});

@@ -15,6 +15,13 @@ bool has_secret_header(const Record& record) noexcept {
   return false;
 }
 
+bool mask_key(Bytes key, std::string& copy) {
+  if (!key_holds_credential(text(key))) return false;
+  copy.assign(text(key));
+  find_key_credentials(text(key), [&copy](std::size_t at, std::size_t size) { copy.replace(at, size, size, '*'); });
+  return true;
+}
+
 }  // namespace
 
 bool mask_value(Bytes key, Bytes value, std::string& copy) {
@@ -26,11 +33,13 @@ bool mask_value(Bytes key, Bytes value, std::string& copy) {
 }
 
 const Record& RecordMask::apply(const Record& record) {
+  const bool in_key = mask_key(record.key, key_);
   const bool in_value = mask_value(record.key, record.value, value_);
   const bool in_headers = has_secret_header(record);
-  if (!in_value && !in_headers) return record;
+  if (!in_key && !in_value && !in_headers) return record;
   ++changed_;
   copy_ = record;
+  if (in_key) copy_.key = bytes_of(key_);
   if (in_value) copy_.value = bytes_of(value_);
   if (in_headers) copy_headers(record);
   return copy_;

@@ -17,7 +17,7 @@ namespace kparse {
 class RecordMask {
  public:
   /// Returns `record`, or a copy that is valid until the next call. In the copy, each secret header has the value
-  /// "(redacted)", and the value is that of mask_value(). Throws std::bad_alloc.
+  /// "(redacted)", and the key and value are masked as by mask_value(). Throws std::bad_alloc.
   [[nodiscard]] const Record& apply(const Record& record);
   /// The number of copies so far.
   [[nodiscard]] std::uint64_t changed() const noexcept { return changed_; }
@@ -27,7 +27,7 @@ class RecordMask {
 
   Record copy_;
   Writer headers_;
-  std::string value_;
+  std::string key_, value_;
   std::uint64_t changed_ = 0;
 };
 

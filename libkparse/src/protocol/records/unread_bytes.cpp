@@ -22,6 +22,17 @@ bool has_start_of_form(std::string_view data) noexcept {
          });
 }
 
+/// The "@" that would show it to be a password may have been cut off.
+bool ends_in_url_password(std::string_view data) noexcept {
+  const std::size_t sign = data.rfind("://");
+  if (sign == std::string_view::npos) return false;
+  const std::string_view rest = data.substr(sign + 3);
+  const std::size_t colon = rest.find(':');
+  const auto ends_host = [](char c) { return static_cast<unsigned char>(c) <= ' ' || c == '"' || c == '/'; };
+  return colon != std::string_view::npos && std::ranges::none_of(rest, ends_host) &&
+         !std::ranges::all_of(rest.substr(colon + 1), is_digit);
+}
+
 bool has_compressed_batch(Bytes bytes) noexcept {
   while (bytes.size() >= batch_format::attributes.end) {
     const bool is_batch = batch_format::magic.read(bytes) == 2;
@@ -38,7 +49,8 @@ bool has_compressed_batch(Bytes bytes) noexcept {
 
 bool unread_bytes_may_be_secret(Bytes bytes) noexcept {
   const std::string_view data = text(bytes);
-  return has_credential_word(data) || holds_credential(data, Forms::likely) || has_start_of_form(data);
+  return has_credential_word(data) || holds_credential(data, Forms::likely) || has_start_of_form(data) ||
+         ends_in_url_password(data);
 }
 
 bool unread_batches_may_be_secret(Bytes bytes) noexcept {

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <cstring>
 
 #include "base/support/ascii.h"
-#include "base/wire/find_pair.h"
 #include "base/wire/utf8.h"
 #include "kparse/convert.h"
 #include "protocol/schema/credential_names.h"
@@ -31,13 +31,21 @@ std::string_view last_name(std::string_view text) noexcept {
   return text.substr(text.size() - static_cast<std::size_t>(size));
 }
 
-/// The URL at the start of `text`. JSON encoders may write "/" as "\/", and any character as "\uXXXX".
+/// JSON encoders may write "/" as "\/", and any character as "\uXXXX". JSON inside a JSON string has more backslashes.
+std::size_t leading_backslashes(std::string_view text) noexcept {
+  return std::min(text.find_first_not_of('\\'), text.size());
+}
+
+/// The URL at the start of `text`.
 std::string_view leading_url(std::string_view text) noexcept {
   for (std::size_t at = 0; at < text.size(); ++at) {
-    const std::string_view rest = text.substr(at);
-    const bool is_escape = rest.starts_with("\\/") || (rest.starts_with("\\u") && !rest.starts_with("\\u0022"));
-    const bool is_end = static_cast<unsigned char>(rest[0]) <= ' ' || contains("\"<>\\", rest.substr(0, 1));
-    if (is_end && !is_escape) return text.substr(0, at);
+    if (static_cast<unsigned char>(text[at]) <= ' ' || contains("\"<>", text.substr(at, 1))) return text.substr(0, at);
+    if (text[at] != '\\') continue;
+    const std::size_t backslashes = leading_backslashes(text.substr(at));
+    const std::string_view escaped = text.substr(at + backslashes);
+    const bool is_part = escaped.starts_with('/') || (escaped.starts_with('u') && !escaped.starts_with("u0022"));
+    if (!is_part) return text.substr(0, at);
+    at += backslashes;
   }
   return text;
 }
@@ -48,18 +56,22 @@ struct Separator {
 
 /// The next of `separators`, or an escaped "&". If there is none, `at` is not before the end, and `after` is nowhere.
 Separator next_separator(std::string_view url, std::size_t at, std::string_view separators) noexcept {
-  constexpr std::string_view ampersand = "\\u0026";
+  constexpr std::string_view ampersand = "u0026";
   for (; at < url.size(); ++at) {
     if (contains(separators, url.substr(at, 1))) return {at, at + 1};
-    if (url.substr(at).starts_with(ampersand)) return {at, at + ampersand.size()};
+    const std::size_t code = at + leading_backslashes(url.substr(at));
+    if (code == at) continue;
+    if (url.substr(code).starts_with(ampersand)) return {at, code + ampersand.size()};
+    at = code - 1;
   }
   return {at, nowhere};
 }
 
 std::size_t size_of_equals_sign(std::string_view text) noexcept {
-  constexpr std::string_view escaped = "\\u003d";
+  constexpr std::string_view escaped = "u003d";
   if (text.starts_with('=')) return 1;
-  return equal_ignoring_case(text.substr(0, escaped.size()), escaped) ? escaped.size() : 0;
+  const std::size_t code = leading_backslashes(text);
+  return code > 0 && equal_ignoring_case(text.substr(code, escaped.size()), escaped) ? code + escaped.size() : 0;
 }
 
 /// JDBC and ODBC put a value with separators in braces, and write "}" as "}}". Returns 0 for any other value.
@@ -71,9 +83,54 @@ std::size_t size_in_braces(std::string_view value) noexcept {
   return value[end] == '}' ? end + 1 : end;
 }
 
-/// The pairs are in "://" with or without escapes, in "KEY-" and in "jdbc:".
-bool has_sign_of_certain_form(Bytes text) noexcept {
-  return has_pair<2>(text, ':', '/') || has_pair<3>(text, 'K', '-') || has_pair<4>(text, 'j', ':');
+using SignBlock = char __attribute__((vector_size(16)));
+
+/// The bytes of a `Piece` from each of two places, and zeros.
+template <class Piece>
+SignBlock block_of_pieces(const char* a, const char* b) noexcept {
+  using Halves = std::uint64_t __attribute__((vector_size(16)));
+  Piece first, second;
+  std::memcpy(&first, a, sizeof first);
+  std::memcpy(&second, b, sizeof second);
+  return std::bit_cast<SignBlock>(Halves{first, second});
+}
+
+SignBlock block_at(const char* at) noexcept {
+  SignBlock block;
+  std::memcpy(&block, at, sizeof block);
+  return block;
+}
+
+/// Marks the start of "://" with or without escapes, and the end of "jdbc:".
+SignBlock url_signs(SignBlock bytes, SignBlock next) noexcept {
+  return std::bit_cast<SignBlock>(((bytes == ':') & ((next == '/') | (next == '\\'))) |
+                                  ((bytes == 'c') & (next == ':')));
+}
+
+/// Of the five dashes before a PEM label, two start at an even place.
+SignBlock pem_signs(SignBlock bytes) noexcept {
+  using Pairs = std::int16_t __attribute__((vector_size(16)));
+  return std::bit_cast<SignBlock>(std::bit_cast<Pairs>(bytes) == std::int16_t{'-' << 8 | '-'});
+}
+
+/// Every key and value comes here, so one pass looks for all signs.
+bool has_sign_of_certain_form(std::string_view text) noexcept {
+  constexpr std::string_view shortest_form = "://:p@";
+  if (text.size() < shortest_form.size()) return false;
+  const char *at = text.data(), *const end = at + text.size();
+  SignBlock signs;
+  if (text.size() > sizeof signs) {
+    // The last block cannot have the start of a private key, whose first line is longer.
+    const char* const last = end - sizeof signs - 1;
+    signs = url_signs(block_at(last), block_at(last + 1));
+    for (; at < last; at += sizeof signs) signs |= url_signs(block_at(at), block_at(at + 1)) | pem_signs(block_at(at));
+  } else if (text.size() > 8) {
+    signs = url_signs(block_of_pieces<std::uint64_t>(at, end - 9), block_of_pieces<std::uint64_t>(at + 1, end - 8));
+  } else {
+    signs = url_signs(block_of_pieces<std::uint32_t>(at, end - 5), block_of_pieces<std::uint32_t>(at + 1, end - 4));
+  }
+  const auto halves = std::bit_cast<std::array<std::uint64_t, 2>>(signs);
+  return (halves[0] | halves[1]) != 0;
 }
 
 /// Without "=", ":", " " or the "J" of a JWT, a text has none of the forms. That holds for most ids and numbers.
@@ -100,7 +157,7 @@ class CredentialSearch {
 
   void run() const {
     urls();
-    oracle_logins();
+    jdbc_urls();
     private_keys();
     if (forms_ == Forms::certain) return;
     web_tokens();
@@ -126,7 +183,7 @@ class CredentialSearch {
   }
 
   void urls() const {
-    for (const std::string_view sign : {"://", ":\\/\\/"}) {
+    for (const std::string_view sign : {"://", R"(:\/\/)", R"(:\\/\\/)", R"(:\\\/\\\/)"}) {
       after_each(sign, [this](std::string_view rest) {
         const std::string_view url = leading_url(rest);
         url_password(url);
@@ -135,10 +192,13 @@ class CredentialSearch {
     }
   }
 
-  /// Oracle's JDBC drivers take "USER/PASSWORD@DATABASE".
-  void oracle_logins() const {
-    after_each("jdbc:oracle:", [this](std::string_view rest) {
+  /// These may lack "://". Oracle's drivers take "USER/PASSWORD@DATABASE".
+  void jdbc_urls() const {
+    constexpr std::string_view oracle = "oracle:";
+    after_each("jdbc:", [&](std::string_view rest) {
       const std::string_view url = leading_url(rest);
+      if (!contains(url, "://")) url_parameters(url, rest);
+      if (!equal_ignoring_case(url.substr(0, oracle.size()), oracle)) return;
       const std::size_t slash = url.find('/'), at = url.find('@');
       if (slash < at && at != nowhere) report(url.substr(slash + 1, at - slash - 1));
     });
@@ -159,8 +219,8 @@ class CredentialSearch {
     constexpr std::size_t longest_port = 5;
     const std::size_t digits = leading(text, is_digit).size();
     const std::string_view after = text.substr(digits);
-    const bool ends_host =
-        contains("/?],;|')", after.substr(0, 1)) || after.starts_with("\\/") || after.starts_with("#/");
+    const bool starts_path = after.substr(leading_backslashes(after)).starts_with('/') || after.starts_with("#/");
+    const bool ends_host = starts_path || contains("?],;|')", after.substr(0, 1));
     return digits > 0 && digits <= longest_port && ends_host;
   }
 
@@ -277,7 +337,7 @@ void find_credentials(std::string_view text, Forms forms, const CredentialFound&
 }
 
 bool holds_credential(std::string_view text, Forms forms) noexcept {
-  const bool may_hold = forms == Forms::certain ? has_sign_of_certain_form(bytes_of(text)) : has_sign_of_any_form(text);
+  const bool may_hold = forms == Forms::certain ? has_sign_of_certain_form(text) : has_sign_of_any_form(text);
   bool holds = false;
   if (may_hold) find_credentials(text, forms, [&holds](std::size_t, std::size_t) { holds = true; });
   return holds;

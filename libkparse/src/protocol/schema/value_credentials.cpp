@@ -18,19 +18,32 @@ namespace {
 /// The first byte and the size of the prefixes of Confluent's ids, Apicurio's ids, Confluent's GUIDs, and Glue.
 constexpr std::array<std::pair<char, std::size_t>, 4> schema_prefixes{{{0, 5}, {0, 9}, {1, 17}, {3, 18}}};
 
+/// Only JSON counts, because the other formats are binary.
+std::string_view after_schema_prefix(std::string_view data) noexcept {
+  if (data.empty() || data[0] >= ' ') return data;
+  for (const auto& [first, size] : schema_prefixes)
+    if (data.size() > size && data[0] == first && (data[size] == '{' || data[size] == '[')) return data.substr(size);
+  return data;
+}
+
 class ValueSearch {
  public:
   ValueSearch(std::string_view value, const CredentialFound& found) noexcept : value_(value), found_(found) {}
 
   void run(std::string_view key) const {
-    const std::string_view payload = value_.starts_with('\xff') ? after_spring_headers() : after_schema_prefix();
+    const std::string_view payload = value_.starts_with('\xff') ? after_spring_headers() : after_schema_prefix(value_);
     if (payload.starts_with('{')) json_headers(payload);
-    const Forms forms = forms_in_value(key, payload);
+    search(payload, forms_in_value(key, payload));
+  }
+
+  void run_on_key() const { search(after_schema_prefix(value_), Forms::certain); }
+
+ private:
+  void search(std::string_view payload, Forms forms) const {
     if (!holds_credential(payload, forms) || !printable_lines(payload)) return;
     find_credentials(payload, forms, [&](std::size_t at, std::size_t size) { report(payload.substr(at, size)); });
   }
 
- private:
   void report(std::string_view part) const {
     found_(static_cast<std::size_t>(part.data() - value_.data()), part.size());
   }
@@ -40,15 +53,6 @@ class ValueSearch {
     if (json.size() < 2 || !json.starts_with('"') || !json.ends_with('"')) return;
     const std::string_view content = json.substr(1, json.size() - 2);
     if (is_secret_header(name, content)) report(content);
-  }
-
-  /// Only JSON counts, because the other formats are binary.
-  [[nodiscard]] std::string_view after_schema_prefix() const noexcept {
-    for (const auto& [first, size] : schema_prefixes) {
-      if (value_.size() > size && value_[0] == first && (value_[size] == '{' || value_[size] == '['))
-        return value_.substr(size);
-    }
-    return value_;
   }
 
   /// After 0xff and a count, each header has a name and a JSON value, with lengths of one and four bytes.
@@ -99,6 +103,19 @@ bool value_holds_credential(std::string_view key, std::string_view value) noexce
   bool holds = false;
   find_value_credentials(key, value, [&holds](std::size_t, std::size_t) { holds = true; });
   return holds;
+}
+
+void find_key_credentials(std::string_view key, const CredentialFound& found) { ValueSearch(key, found).run_on_key(); }
+
+bool key_holds_credential(std::string_view key) noexcept {
+  if (key.empty()) return false;
+  const std::string_view payload = after_schema_prefix(key);
+  return holds_credential(payload, Forms::certain) && printable_lines(payload);
+}
+
+bool member_data_holds_credential(const Field& field, Bytes data) noexcept {
+  return (field.mark == Mark::metadata || field.mark == Mark::assignment) &&
+         holds_credential(text(data), Forms::certain);
 }
 
 }  // namespace kparse
