@@ -245,4 +245,9 @@ check("failed acknowledgement", [*HELD, acknowledge("a", 0, 9, ACCEPT, INVALID_R
 check("reset share group", [*HELD, acknowledge("a", 0, 9, ACCEPT), acquire("b", 0, 9) | {"wait": 60_000}])
 
 run.equal("the rows that have a test", tested, causes_in("coordinator_guarantees.h"))
+# Only a connection that stays open shows that the server has not restarted, however short the time.
+GRANT = {"request": "InitProducerId", "version": 4, "body": {"transactionalId": None}, "answer": {"producerId": 7}}
+for close, causes in ("open", {(SERVER, "unique-producer-id")}), ("fin", set()):
+    links = [{"begin": begin, "close": close, "steps": [GRANT]} for begin in ("0ms", "500ms")]
+    run.equal(f"one producer id twice, {close}", Verdict(run, run.craft("ids", {"connections": links})).causes, causes)
 run.finish()

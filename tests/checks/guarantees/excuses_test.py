@@ -12,6 +12,7 @@ from log_steps import (
     LATEST,
     NEWEST,
     NOW,
+    OTHER_ID,
     TOPIC_ID,
     batch,
     begin,
@@ -110,6 +111,8 @@ WRITTEN = [START, produce(AB), produce(CD)]
 blame("writes by name", [START, FAR, ANEW], "append-order", RECREATED)
 blame("a small fall by name", [START, FAR, BEHIND], "append-order", RECREATED)
 blame("an id from before the pause", [START, FAR, START, later(ANEW)], "append-order", RECREATED)
+blame("an id before and after both writes", [START, FAR, later(ANEW), START], "append-order")
+blame("an id only after both writes", [by_name(START), FAR, later(ANEW), START], "append-order", RECREATED)
 blame("writes by id", [START, by_id(FAR), later(by_id(ANEW))], "append-order")
 blame("an id before the first write and in the second", [START, FAR, later(by_id(ANEW))], "append-order")
 blame("an id only after the first write", [by_name(START), FAR, later(START), by_id(ANEW)], "append-order", RECREATED)
@@ -130,23 +133,31 @@ blame(
 
 # A failover, or a new topic on another broker.
 NEW_LEADER = metadata(leader=2, epoch=1)
-loss("failover with ids", [START, FAR, *on(2, NEW_LEADER, BEHIND)], lost=2)
-loss("failover to an empty log", [START, FAR, *on(2, NEW_LEADER, ANEW)], lost=2)
+FAILOVER = [START, FAR, *on(2, NEW_LEADER)]
+loss("failover with ids", [*FAILOVER, *on(2, BEHIND, NEW_LEADER)], lost=2)
+loss("failover to an empty log", [*FAILOVER, *on(2, ANEW, NEW_LEADER)], lost=2)
+# The topic may be recreated between the new leader's Metadata and the write by name.
+loss("no id after the write", [*FAILOVER, *on(2, later(ANEW))], RECREATED, lost=2)
+loss("another id after it", [*FAILOVER, *on(2, later(ANEW), metadata(2, topic_id=OTHER_ID))], RECREATED, lost=2)
+loss("the id from a broker that may be behind", [*FAILOVER, *on(2, later(ANEW)), NEW_LEADER], RECREATED, lost=2)
+loss("Metadata without the id after it", [*FAILOVER, *on(2, BEHIND, by_name(NEW_LEADER))], RECREATED, lost=2)
 # A stalled leader wakes up after the election, and still acknowledges a write with acks=1.
 LATE = produce(moved(AB, 100), acks=1)
 STALLED = [START, produce(moved(EF, 88), acks=1), *on(2, NEW_LEADER)]
-loss("failover before the old leader's last write", [*STALLED, LATE, *on(2, BEHIND)], lost=2)
-loss("failover that the old leader denies", [START, LATE, *on(2, NEW_LEADER), START, *on(2, BEHIND)], lost=2)
+loss("failover before the old leader's last write", [*STALLED, LATE, *on(2, BEHIND, NEW_LEADER)], lost=2)
+loss(
+    "failover that the old leader denies", [START, LATE, *on(2, NEW_LEADER), START, *on(2, BEHIND, NEW_LEADER)], lost=2
+)
 BY_EPOCH = [by_name(START), FAR, *on(2, by_name(NEW_LEADER))]
 loss("failover with epochs", [*BY_EPOCH, *on(2, BEHIND)], RECREATED, lost=2)
 UNNAMED = [START, FAR, *on(2, by_name(NEW_LEADER))]
 loss("an id only before the failover", [*UNNAMED, *on(2, BEHIND)], RECREATED, lost=2)
-loss("an id in later Metadata", [*UNNAMED, *on(2, NEW_LEADER, BEHIND)], lost=2)
-loss("an id in a later Fetch", [*UNNAMED, *on(2, by_id(fetch(90, 90, epoch=1)), BEHIND)], lost=2)
+loss("an id in later Metadata", [*UNNAMED, *on(2, BEHIND, NEW_LEADER)], lost=2)
+loss("an id in a later Fetch", [*UNNAMED, *on(2, BEHIND, by_id(fetch(92, 92, epoch=1)))], lost=2)
 REDIRECT = by_id(produce(EF, NOT_LEADER, currentLeader={"leaderId": 2, "leaderEpoch": 1}))  # KIP-951
-loss("an id in the refusal that names the new leader", [START, FAR, REDIRECT, *on(2, BEHIND)], lost=2)
+loss("an id in a later Produce", [START, FAR, REDIRECT, *on(2, BEHIND, by_id(produce(moved(EF, 92))))], lost=2)
 OLD_CLIENT = by_name(NEW_LEADER, 5) | {"instead": "old client"}
-loss("failover that an old client also sees", [START, FAR, *on(2, NEW_LEADER, OLD_CLIENT, BEHIND)], lost=2)
+loss("failover that an old client also sees", [*FAILOVER, *on(2, OLD_CLIENT, BEHIND, NEW_LEADER)], lost=2)
 OLD = [by_name(START, 5), FAR, *on(2, by_name(NEW_LEADER, 5))]
 loss("failover with neither", [*OLD, *on(2, BEHIND)], RECREATED, lost=2)
 loss("empty log on another broker", [*OLD, *on(2, ANEW)], RECREATED, lost=2)

@@ -287,7 +287,8 @@ row(
 )
 row("one-leader", [cited(NEW_LEADER)], metadata(leader=1, epoch=2), metadata(leader=1, epoch=1))
 REPLACED = fetch(2, 4, in_epoch(moved(EF, 2), 1), epoch=1)
-row("durable-write", [*WRITTEN, NEW_LEADER], *on(2, produce(EF), produce(moved(EF, 2)), REPLACED), rule=LOSS)
+FAILED_OVER = [*WRITTEN, NEW_LEADER]
+row("durable-write", FAILED_OVER, *on(2, produce(EF), produce(moved(EF, 2)), REPLACED), rule=LOSS, legal=NEW_TOPIC)
 
 # The client's side.
 UNSURE = [produce(FIRST), cited(produce(SECOND, TIMED_OUT))]
@@ -407,7 +408,7 @@ held(
     seenAgain=2,
     changed=1,
 )
-held("lost", [*WRITTEN, NEW_LEADER, *on(2, produce(moved(EF, 2)), REPLACED)], acknowledged=6, seenAgain=2, lost=2)
+held("lost", [*FAILED_OVER, *on(2, produce(moved(EF, 2)), REPLACED, NEW_LEADER)], acknowledged=6, seenAgain=2, lost=2)
 held("perhaps stored twice", [*UNSURE, produce(RENUMBERED)], acknowledged=4)
 held(
     "stored twice",

@@ -96,7 +96,7 @@ def check(name, path, options, limits):
 def check_report(name, path, options, lint):
     report = run.json("report", "--details", "--threads", 1, path, *options)
     # The same kind stands for a consumer that skipped records, which breaks no guarantee.
-    lost = [i for i in report["incidents"] if i["cause"] == "records-lost" and "The log of" in i["summary"]]
+    lost = [i for i in report["incidents"] if i["cause"] == "records-lost" and "continued at offset" in i["summary"]]
     run.expect(f"{name}: lint confirms the incident", not lost or bool(lint.of(LOSS)), lost)
     proven = any(finding["severity"] == "error" for finding in lint.of(LOSS))
     listed = any(i["cause"] == "records-lost" for i in report["incidents"])

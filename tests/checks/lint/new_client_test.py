@@ -92,6 +92,13 @@ class NewClient(unittest.TestCase):
             (message,) = messages("KP-ERR-RETRY", [versions, request])
             self.assertEqual("has a replica id" in message, is_named, message)
 
+    def test_an_error_that_a_replica_id_does_not_explain(self):
+        request = fetch(0, 0, 1)
+        request["body"]["replicaId"] = 2
+        request["answer"]["responses"][0]["partitions"] = [{"partitionIndex": 0, "errorCode": 74}]
+        (message,) = messages("KP-ERR-RETRY", [request])
+        self.assertNotIn("replica id", message)
+
     def test_a_member_that_keeps_generation_minus_1(self):
         member = {"groupId": "g", "memberId": "m"}
         join = step("JoinGroup", 5, member, {"generationId": 3, "memberId": "m"})

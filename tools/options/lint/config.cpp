@@ -159,7 +159,9 @@ class Reader {
 
 FoundConfig find_config(const std::string& folder) {
   FoundConfig found;
-  for (std::string at = platform::absolute_path(folder);; at = platform::parent_of(at)) {
+  // The absolute path of "." ends with a separator, so the search would visit that folder twice.
+  const std::string nearest = platform::absolute_path(platform::join(folder, file_name));
+  for (std::string at = platform::parent_of(nearest);; at = platform::parent_of(at)) {
     // A folder of that name isn't passed over: reading it says what is wrong.
     if (std::string file = platform::join(at, file_name); platform::is_file(file) || platform::is_folder(file))
       (platform::has_trusted_owner(file) ? found.file : found.foreign.emplace_back()) = file;

@@ -100,6 +100,7 @@ class Diagnoser {
   void set_sender(std::uint64_t sender, bool learns = true) noexcept { sender_ = sender, learns_ = learns; }
   /// MessageBytes::followed for request() and response().
   void set_followed(bool followed) noexcept { followed_ = followed; }
+  [[nodiscard]] bool is_followed() const noexcept { return followed_; }
   /// Fills Diagnosis::corrected, which costs a copy of the bytes for each mistake.
   void keep_corrected() noexcept { keeps_corrected_ = true; }
   /// How often the search in malformed bytes was cut short or left out for lack of steps.

@@ -67,11 +67,10 @@ bool Coordinators::has_kept(const Group& group, const Sighting& since) const noe
 }
 
 bool Coordinators::is_steady(const Sighting& since) const noexcept {
-  constexpr std::int64_t shortest_restart_ns = 2 * one_second_ns;
   const Connection& on = *traffic_.connection;
   const std::int64_t* const upset_ns = upset_ns_.find(*on.to);
   if (!since || (upset_ns != nullptr && *upset_ns >= since.at.time_ns)) return false;
-  if (shares_connection(since) || age_ns(since) < shortest_restart_ns) return true;
+  if (shares_connection(since)) return true;
   if (on.segments && History::is_before(on.opened, since.at)) return true;
   const Connection* const other = traffic_.find(since.connection);
   return other != nullptr && traffic_.first.time_ns - other->last_response_ns < session_ns &&

@@ -55,6 +55,16 @@ void History::rule_out_recreation(const Partition* partition, const Stamp& since
     if (since.time_ns <= next->evidence.time_ns) next->open &= static_cast<Excuses>(~excuse::recreated);
 }
 
+void History::confirm_id(const Partition& partition) {
+  const Server* const server = traffic_.connection->to;
+  const bool leads = server != nullptr && partition.leader >= 0 && partition.leader == server->broker;
+  for (auto [next, end] = doubts_.equal_range(&partition); next != end;) {
+    const auto doubt = next++;
+    if ((leads || doubt->second.server == server) && precedes(doubt->second.at))
+      resolved_.push_back(std::move(doubts_.extract(doubt).mapped()));
+  }
+}
+
 // The server may have handled a copy of the request that the capture lacks.
 bool History::may_be_retransmitted() const noexcept {
   constexpr std::uint64_t max_in_flight = 5;
@@ -77,14 +87,27 @@ bool History::is_trusted(const Stamp& message) const {
 }
 
 void History::end_message() {
+  constexpr std::size_t max_doubts = 1'024;  // Further violations stay unproven.
+  for (Doubt& doubt : std::exchange(resolved_, {})) {
+    if (!is_trusted(here())) {
+      doubts_.emplace(doubt.partition, std::move(doubt));
+      continue;
+    }
+    records.lost += static_cast<std::uint64_t>(doubt.lost);
+    records.changed += static_cast<std::uint64_t>(doubt.changed);
+    if (doubt.on_proof) doubt.on_proof();
+  }
   for (Violation& violation : std::exchange(pending_, {})) {
     // A client cannot tell an injected error from a real one, and its duplicates are real.
     const bool any_evidence = violation.guarantee->kind == Guarantee::Kind::duplicate;
     if (!is_trusted(here()) || (!any_evidence && !is_trusted(violation.evidence))) continue;
-    if (violation.open != 0) {
-      violation.lost = violation.changed = 0;
-      violation.remark.clear();
+    const Partition* const partition = violation.partition;
+    const bool had_id = partition != nullptr && partition->topic->id_ns <= violation.evidence.time_ns;
+    if (violation.open == excuse::recreated && had_id && doubts_.size() < max_doubts) {
+      Doubt doubt{violation.partition, traffic_.connection->to, traffic_.now, violation.lost, violation.changed};
+      violation.on_proof = &doubts_.emplace(partition, std::move(doubt))->second.on_proof;
     }
+    if (violation.open != 0) violation.lost = violation.changed = 0;
     records.lost += static_cast<std::uint64_t>(violation.lost);
     records.stored_twice += static_cast<std::uint64_t>(violation.stored_twice);
     records.changed += static_cast<std::uint64_t>(violation.changed);

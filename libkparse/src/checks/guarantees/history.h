@@ -19,12 +19,14 @@
 // rules out a recreated topic, and a leader epoch in Fetch a re-elected leader, so recent clients give more certain
 // findings. Nothing in a capture can rule out tiered storage or an ACL.
 //
-// One assumption remains: once a response has shown the topic's id under a new leader, requests by name are about that
-// topic. Only a later message could prove it, and a violation is emitted with the message that shows it. Without the
-// assumption, no loss in a failover would be an error for producers before Produce v13.
+// A request by name does not show which topic it means. But an id is never used again, so a topic that has one id
+// before two messages and after them was not recreated between them. Such a violation is emitted as unproven, and
+// proven once a later response has the id.
 #pragma once
 
 #include <concepts>
+#include <functional>
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -57,9 +59,11 @@ struct Violation {
   Stamp evidence{};  ///< The first packet of the earlier message.
   std::string fact{};
   std::string remark{};  ///< Whole sentences.
-  /// Those that the check has not ruled out. While one remains, the violation is unproven and has no remark.
+  /// Those that the check has not ruled out. While one remains, it is unproven, and its remark does not hold.
   Excuses open = 0;
   std::int64_t lost = 0, stored_twice = 0, changed = 0;  ///< For RecordCounts.
+  /// Not null if a later message may prove it. History then calls what the listener has put here.
+  std::function<void()>* on_proof = nullptr;
 };
 
 /// Whether the current connection leads to a Redpanda cluster.
@@ -102,7 +106,12 @@ class History final : public Part, public Channels<Violation> {
   void report(Violation violation);
   /// The current response shows that this partition's log is the one that an earlier message was about.
   void rule_out_recreation(const Partition* partition, const Stamp& since) noexcept;
-  [[nodiscard]] bool has_pending() const noexcept { return !pending_.empty(); }
+  /// Whether any violation lacks only a later response with its topic's id.
+  [[nodiscard]] bool awaits_ids() const noexcept { return !doubts_.empty(); }
+  /// The current response has the id of this partition's topic. It counts if it is from the server that showed the
+  /// violation or from the leader, since another broker may not know of a new topic yet.
+  void confirm_id(const Partition& partition);
+  [[nodiscard]] bool has_pending() const noexcept { return !pending_.empty() || !resolved_.empty(); }
   /// The current message is malformed, so nothing follows from it, now or later.
   void distrust();
   /// Emits the violations of the current message, unless one of their messages is distrusted or the proxy changed it.
@@ -113,6 +122,15 @@ class History final : public Part, public Channels<Violation> {
   bool is_complete = false;  ///< The user has ruled out all excuses.
 
  private:
+  /// A violation that only a recreated topic could explain.
+  struct Doubt {
+    Ref<Partition> partition;
+    Ref<Server> server;
+    Stamp at;  ///< The end of the message that showed it.
+    std::int64_t lost = 0, changed = 0;
+    std::function<void()> on_proof{};
+  };
+
   void on_missed(const BytesMissed& missed) { missed_ns_ = missed.at.time_ns; }
   [[nodiscard]] bool may_be_retransmitted() const noexcept;
   [[nodiscard]] bool is_trusted(const Stamp& message) const;
@@ -120,6 +138,8 @@ class History final : public Part, public Channels<Violation> {
   const Connections& traffic_;
   const ProxyNotes& notes_;
   std::vector<Violation> pending_;
+  std::multimap<const Partition*, Doubt> doubts_;
+  std::vector<Doubt> resolved_;                                   ///< By the current message.
   std::set<std::pair<std::uint32_t, std::uint64_t>> distrusted_;  ///< Files and packets.
   std::pair<std::uint32_t, std::uint64_t> trusted_after_;         ///< The set has had no room for those up to it.
   std::int64_t missed_ns_ = never_ns;

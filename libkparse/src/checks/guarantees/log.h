@@ -98,9 +98,9 @@ struct Log : Entity {
 
   /// A term lasts until a sign of a restart or a new leader, or a gap in the capture that may hide one.
   std::uint32_t term = 0;
-  std::int64_t term_ns = 0;  ///< When it began.
-  Ref<Server> server;        ///< The one that has served it in this term. Others may be followers that are behind.
-  std::int64_t served_ns = 0, moved_ns = never_ns;  ///< When it last did, and when it took over.
+  std::int64_t term_ns = 0;    ///< When it began.
+  Ref<Server> server;          ///< The one that has served it in this term. Others may be followers that are behind.
+  std::int64_t served_ns = 0;  ///< When it last did.
   struct Bounds {
     RisingOffset replicated, watermark, stable, start;
     /// The part of `stable` that no race explains. UnifiedLog.lastStableOffset has no lock, so it may pass a
@@ -111,26 +111,13 @@ struct Log : Entity {
 
   std::int32_t leader = -1, leader_epoch = -1;
   std::int64_t unknown_ns = never_ns;  ///< When a server last did not know the topic.
-  /// When a response first had the topic's id after the newest election. A leader epoch proves nothing, since a new
-  /// topic may reach it too.
-  std::int64_t confirmed_ns = never_ns;
-  bool awaits_id = false;             ///< No response has had it since that election.
-  bool asked_in_lower_epoch = false;  ///< By the newest Fetch that named it, as in a new topic.
+  bool asked_in_lower_epoch = false;   ///< By the newest Fetch that named it, as in a new topic.
   /// The newest response that still had a batch of an earlier message, and the oldest such message.
   Stamp survived_in, survived_since;
   std::uint32_t kept = 0;  ///< How many batches have had their contents kept.
   bool produced = false;
   bool relayed = false;                      ///< The capture has both sides of a proxy that changes its batches.
   bool verbatim = false, rewritten = false;  ///< Some batch came back byte for byte; some in another encoding.
-
-  void note_election() noexcept {
-    confirmed_ns = never_ns;
-    awaits_id = true;
-  }
-  /// A response has had the topic's id.
-  void confirm(std::int64_t now_ns) noexcept {
-    if (std::exchange(awaits_id, false)) confirmed_ns = now_ns;
-  }
 
   /// Null if no known batch has this offset.
   [[nodiscard]] LoggedBatch* at(std::int64_t offset) noexcept {

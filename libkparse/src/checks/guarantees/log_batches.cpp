@@ -101,6 +101,7 @@ void Logs::on_sent(const BatchSent& sent) {
 void Logs::on_appended(const Appended& appended) {
   appended_ = &appended.partition;
   write_ = appended.write;
+  if (history_.awaits_ids() && appended.error == 0) confirm_id(appended.partition);
 }
 
 void Logs::on_produce_answered(const ProduceAnswered& answer) {
@@ -119,7 +120,6 @@ void Logs::on_produce_answered(const ProduceAnswered& answer) {
     if (log->server != traffic_.connection->to) {
       begin_term(*log);
       log->server = traffic_.connection->to;
-      log->moved_ns = log->term_ns;
     }
     batch->seen_to = batch->base = answer.base_offset;
     batch->end += batch->base;
@@ -171,14 +171,12 @@ bool Logs::competes(Log& log, const LoggedBatch& batch) {
     rival = &known;
   }
   if (rival == nullptr) return false;
-  report(log,
-         {.guarantee = &log_guarantee::durable_write,
-          .claim = "acknowledges a batch at " + batch.offsets(),
-          .evidence = rival->at(),
-          .fact = "had acknowledged another at " + rival->offsets(),
-          .remark = "One of them is lost, as acks=1 allows when the leader changes.",
-          .lost = lost},
-         log.confirmed_ns != never_ns && log.moved_ns > rival->at().time_ns);
+  report(log, {.guarantee = &log_guarantee::durable_write,
+               .claim = "acknowledges a batch at " + batch.offsets(),
+               .evidence = rival->at(),
+               .fact = "had acknowledged another at " + rival->offsets(),
+               .remark = "One of them is lost, as acks=1 allows when the leader changes.",
+               .lost = lost});
   return true;
 }
 
@@ -365,10 +363,10 @@ void Logs::on_fetched(const Fetched& fetched) {
     const Field& part = fields_[next_field_++];
     batches = std::span(ranges_).subspan(part.begin, part.end - part.begin);
   }
+  // The response to a follower shows the id too.
+  if (history_.awaits_ids() && fetched.result.error == 0) confirm_id(fetched.partition);
   Log* const log = fetched.result.preferred_read_replica < 0 ? of(&fetched.partition) : nullptr;
   if (log == nullptr) return;
-  if (log->awaits_id && fetched.result.error == 0 && traffic_.exchange->version >= first_with_ids)
-    log->confirm(traffic_.now.time_ns);
   // A request that the capture lacks may have moved the offsets of the session.
   const bool certain = !fetched.connection.lost[static_cast<int>(Side::client)];
   emit(LogFetched{*log, fetched.result, batches, certain ? fetched.result.asked_offset : -1,

@@ -20,6 +20,13 @@ bool is_about_leadership(std::int16_t code) noexcept {
          code == replica_not_available;
 }
 
+bool has_topic_ids(const Exchange& request) noexcept {
+  constexpr std::int16_t first_produce_or_fetch = 13;
+  if (request.api_key == api_key::metadata) return request.version >= Logs::first_metadata_with_ids;
+  return request.api_key == api_key::share_fetch ||
+         (request.api_key <= api_key::fetch && request.version >= first_produce_or_fetch);
+}
+
 }  // namespace
 
 void follow_logs(Model& model) {
@@ -96,7 +103,6 @@ bool Logs::meet_server(Log& log) {
   if (server != log.server && (log.served_ns <= log.term_ns || traffic_.now.time_ns - log.served_ns > abandoned_ns)) {
     begin_term(log);
     log.server = server;
-    log.moved_ns = log.term_ns;
   }
   return true;
 }
@@ -137,7 +143,6 @@ void Logs::on_fetch_asked(const FetchAsked& fetch) {
     if (target.leader_epoch <= std::max((*log)->leader_epoch, 0)) continue;
     begin_term(**log);
     (*log)->leader_epoch = target.leader_epoch;
-    (*log)->note_election();
   }
 }
 
@@ -180,21 +185,19 @@ void Logs::on_failed(const Failed& failed) {
 }
 
 void Logs::on_leader_seen(const LeaderSeen& seen) {
+  if (history_.awaits_ids()) confirm_id(seen.partition);
   const auto* const known = by_partition_.find(seen.partition);
   if (known == nullptr || seen.leader < 0) return;
   Log& log = **known;
   const bool same_epoch = seen.epoch == log.leader_epoch;
   const bool changed = seen.leader != log.leader || (!same_epoch && seen.epoch >= 0);
   if (changed) begin_term(log);
-  const Exchange* const request = traffic_.exchange;
-  const bool has_id = request != nullptr && seen.partition.topic->id_ns < log.served_ns &&
-                      (request->api_key == api_key::metadata
-                           ? request->version >= first_metadata_with_ids
-                           : request->api_key <= api_key::fetch && request->version >= first_with_ids);
-  if (changed) log.note_election();
-  if (has_id) log.confirm(traffic_.now.time_ns);
   log.leader = seen.partition.leader;
   log.leader_epoch = seen.partition.leader_epoch;
+}
+
+void Logs::confirm_id(const Partition& partition) {
+  if (traffic_.exchange != nullptr && has_topic_ids(*traffic_.exchange)) history_.confirm_id(partition);
 }
 
 void Logs::on_closed(const Closed& closed) {
@@ -216,24 +219,21 @@ void Logs::join(const PartitionsJoined& partitions) {
 Excuses Logs::unseen_changes(const Log& log, const Stamp& since) const noexcept {
   const Exchange& request = *traffic_.exchange;
   if (since == history_.here() || since == request.first) return 0;
-  const bool by_id = (request.api_key <= api_key::fetch && request.version >= first_with_ids) ||
-                     request.api_key == api_key::share_fetch;
   const bool* const has_epochs = request.api_key == api_key::fetch ? has_epochs_.find(*traffic_.connection) : nullptr;
   const bool in_epoch = has_epochs != nullptr && *has_epochs && !log.asked_in_lower_epoch;
-  const bool confirmed = since.time_ns < log.term_ns && since.time_ns < log.confirmed_ns;
-  const bool same_log = ((by_id || confirmed) && log.partition->topic->id_ns <= since.time_ns) ||
+  const bool same_log = (has_topic_ids(request) && log.partition->topic->id_ns <= since.time_ns) ||
                         (log.survived_in == history_.here() && log.survived_since.time_ns <= since.time_ns);
   return static_cast<Excuses>((same_log ? 0 : excuse::recreated) | (in_epoch ? 0 : excuse::reelected));
 }
 
-bool Logs::report(const Log& log, Violation violation, bool same_log) {
+bool Logs::report(const Log& log, Violation violation) {
   const Guarantee::Kind kind = violation.guarantee->kind;
   const bool by_client = kind == Guarantee::Kind::client || kind == Guarantee::Kind::duplicate;
   if (!by_client && std::max(log.unknown_ns, recreated_ns(*log.partition->topic)) > violation.evidence.time_ns)
     return false;
   violation.partition = log.partition;
   constexpr Excuses changes = excuse::recreated | excuse::reelected;
-  if (const Excuses possible = violation.guarantee->excuses & changes; possible != 0 && !same_log)
+  if (const Excuses possible = violation.guarantee->excuses & changes; possible != 0)
     violation.open |= static_cast<Excuses>(possible & unseen_changes(log, violation.evidence));
   const bool proven = violation.open == 0 || history_.is_complete;
   history_.report(std::move(violation));
@@ -268,12 +268,7 @@ void Logs::go_back(Log& log, std::int64_t offset, Violation violation) {
       violation.remark = phrase("At least ", lost, lost == 1 ? " acknowledged record is" : " acknowledged records are",
                                 " lost", replicated ? "." : ", as acks=1 allows when the leader fails.");
   }
-  // A stalled leader may have acknowledged a write after its successor was named with the topic's id. That may be long
-  // ago, so the successor must also have kept half of the log.
-  const bool failover =
-      across_terms && log.confirmed_ns != never_ns && is_leader(log) && log.moved_ns > violation.evidence.time_ns &&
-      offset >= std::max<std::int64_t>(std::max(log.written.highest().offset, log.committed.highest().offset) / 2, 1);
-  report(log, std::move(violation), failover);
+  report(log, std::move(violation));
   log.written = {};
   log.committed = {};
   log.bounds = {};

@@ -57,7 +57,6 @@ class Logs final : public Part, public Channels<BatchOffered, BatchFailed, Batch
   /// No check visits more batches than this for one event.
   static constexpr int max_visited = 256;
   static constexpr std::int16_t first_metadata_with_ids = 10;
-  static constexpr std::int16_t first_with_ids = 13;  ///< Of Produce and Fetch.
 
   explicit Logs(Model& model);
 
@@ -110,9 +109,9 @@ class Logs final : public Part, public Channels<BatchOffered, BatchFailed, Batch
   [[nodiscard]] Scratch& scratch() noexcept { return scratch_; }
 
   /// Adds the partition, and reports the violation unless the topic has been recreated since the evidence. It decides
-  /// on the excuses `recreated`, unless the capture shows the caller the `same_log`, and `reelected`. How brokers treat
-  /// a new log shows nothing, since that changes between releases. Returns whether it is proven.
-  bool report(const Log& log, Violation violation, bool same_log = false);
+  /// on the excuses `recreated` and `reelected`. How brokers treat a new log shows nothing, since that changes between
+  /// releases. Returns whether it is proven.
+  bool report(const Log& log, Violation violation);
   void report(const Log& log, const Guarantee& broken, std::string claim, const Stamp& evidence, std::string fact,
               Excuses open = 0) {
     report(
@@ -152,6 +151,7 @@ class Logs final : public Part, public Channels<BatchOffered, BatchFailed, Batch
   void read_recreation(const Response& response);
   void on_failed(const Failed& failed);
   void on_leader_seen(const LeaderSeen& seen);
+  void confirm_id(const Partition& partition);
   void on_closed(const Closed& closed);
   void join(const PartitionsJoined& partitions);
   Place erase(Log& log, Place place) noexcept;

@@ -84,24 +84,25 @@ Error Engine::error() const noexcept { return {.code = record_pass_.failed() ? C
 
 void Engine::on_failure(const ConversationInfo&, const Error&) { fail(); }
 
-std::vector<Finding> Engine::finish(Stamp end) try {
+std::vector<Finding> Engine::finish(Stamp end, bool two_clocks) try {
   if (error()) return {};
   end_ = end;
   finishing_ = true;
+  two_clocks_ = [two_clocks] { return two_clocks; };
   leave();
   model_.part<Usages>().finish();
   each(Hook::on_finish, &Rule::on_finish, end);
   if (!listener_ || options_.streams) findings_.name_topics(names_);  // who has heard of each must find it again
-  return findings_.take();
+  return findings_.take(two_clocks);
 } catch (const std::bad_alloc&) {
   fail();
   throw_no_memory();
 }
 
-std::vector<Finding> Engine::findings_so_far() const {
+std::vector<Finding> Engine::findings_so_far(bool two_clocks) const {
   const auto copy = std::make_unique<FindingTable>(findings_);
   copy->name_topics(names_);
-  return copy->take();
+  return copy->take(two_clocks);
 }
 
 Audience Engine::audience_of(const Finding& finding) {

@@ -4,6 +4,7 @@
 
 #include <array>
 #include <bitset>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -68,8 +69,10 @@ struct Engine final : Observer, Desk {
   [[nodiscard]] std::uint64_t findings_left_out() const noexcept;
   [[nodiscard]] std::vector<LintLimit> limits() const;
   [[nodiscard]] Error error() const noexcept;
-  [[nodiscard]] std::vector<Finding> finish(Stamp end);
-  [[nodiscard]] std::vector<Finding> findings_so_far() const;
+  [[nodiscard]] std::vector<Finding> finish(Stamp end, bool two_clocks = false);
+  [[nodiscard]] std::vector<Finding> findings_so_far(bool two_clocks = false) const;
+  /// While `two_clocks()` holds, the listener gets no finding of a rule that needs one clock.
+  void watch_clocks(std::function<bool()> two_clocks) { two_clocks_ = std::move(two_clocks); }
   /// Between messages: removes the findings so far, and returns them.
   [[nodiscard]] std::vector<Finding> take_findings() { return findings_.take(); }
   [[nodiscard]] bool follows_history() const noexcept { return message_trust_.history() != nullptr; }
@@ -242,7 +245,8 @@ struct Engine final : Observer, Desk {
   void say(Text&& t) override {
     if (checks_overdue_) {
       overdue_->say(fitted(t.without_content(), audience_of(*overdue_->last())), {}, {});
-      return listener_->on_overdue(*overdue_->last());
+      if (!has_two_clocks()) listener_->on_overdue(*overdue_->last());
+      return;
     }
     const Audience audience = audience_of(*findings_.last());
     std::string cause;
@@ -270,7 +274,9 @@ struct Engine final : Observer, Desk {
   void note_stored() {
     if (findings_.last_may_be_stored()) stored_here_.set(static_cast<std::size_t>(found_rule_));
   }
+  [[nodiscard]] bool has_two_clocks() const { return two_clocks_ && two_clocks_(); }
   void tell() noexcept {
+    if (has_two_clocks() && needs_one_clock(found_rule_)) return;
     if (const Finding* const f = findings_.last()) listener_->on_finding(*f, found_at_);
   }
 
@@ -288,6 +294,7 @@ struct Engine final : Observer, Desk {
   extract_mark::Marks marks_;  ///< Of all Kafka connections so far.
   LintOptions options_;
   FindingListener* const listener_;
+  std::function<bool()> two_clocks_;
   Stamp found_at_;
   int found_rule_ = 0;
   Diagnoses mistakes_{*this};

@@ -104,6 +104,13 @@ inline bool FindingTable::again(std::size_t row, const Place& p, const Stamp& at
   return true;
 }
 
+void FindingTable::withdraw(const std::string& key) {
+  const auto known = places_.find(key);
+  if (known == places_.end() || --rows_[known->second].finding.count > 0) return;
+  places_.erase(known);
+  recent_ = {};
+}
+
 void FindingTable::set_outcome(std::uint64_t order, std::string_view outcome, bool may_be_stored) {
   const auto row = std::ranges::lower_bound(rows_, order, {}, [](const Row& r) -> std::uint64_t { return r.finding.order; });
   if (row == rows_.end() || row->finding.order != order) return;
@@ -115,7 +122,8 @@ void FindingTable::set_outcome(std::uint64_t order, std::string_view outcome, bo
 
 bool FindingTable::add(const RuleInfo& rule, int number, const Place& p, const Conn* conn, std::string_view api,
                        const Stamp& at) {
-  if (!p.any_client && (!conn || p.witness || !conn->from)) return look_up(rule, number, p, conn, api, at);
+  if (p.proves || (!p.any_client && (!conn || p.witness || !conn->from)))
+    return look_up(rule, number, p, conn, api, at);
   const std::uint64_t client = p.any_client ? anybody : first_client + conn->from->number;
   Recent& recent = recent_[(cache_place(p.topic, recent_bits) + 61 * client + 7 * p.cause.size() + number) % recent_.size()];
   if (recent.client == client) {
@@ -149,6 +157,7 @@ bool FindingTable::look_up(const RuleInfo& rule, int number, const Place& p, con
   part(p.cause);
   if (p.harmless) key_ += 'h';
   if (p.injected) key_ += 'i';
+  if (p.proves) withdraw(key_ + 'u');
   if (p.unproven) key_ += 'u';
   if (const auto known = places_.find(key_); known != places_.end()) return again(known->second, p, at);
   if (!make_room(p.harmless ? Severity::info : p.unproven ? Severity::notice : rule.severity)) {
@@ -229,7 +238,9 @@ std::vector<char> FindingTable::explained() const {
   std::map<FindingSet, std::uint32_t> sets;
   PlaceIndex places;
   for (const Row& r : rows_) {
-    if (!better[static_cast<std::size_t>(r.number)] || r.may_be_stored) continue;
+    // A black hole that is only suspected must not hide the retransmissions and missing responses that were measured.
+    const bool is_suspicion = r.finding.unproven && r.finding.rule->id == "KP-MTU";
+    if (!better[static_cast<std::size_t>(r.number)] || r.may_be_stored || is_suspicion) continue;
     const Finding& f = r.finding;
     const auto add = [&](Among among) {
       const auto next = static_cast<std::uint32_t>(sets.size());
@@ -265,6 +276,7 @@ void FindingTable::name_topics(const TopicNames& names) {
   places_.clear();
   for (Row& r : std::exchange(rows_, {})) {
     Finding& f = r.finding;
+    if (f.unproven && f.count == 0) continue;
     if (const std::string_view name = names.learnt_since(f.topic); !name.empty()) rename_topic(f, name);
     fold(std::move(r));
   }
@@ -306,14 +318,15 @@ void FindingTable::add_finished(Finding f) {
   fold(std::move(r));
 }
 
-std::vector<Finding> FindingTable::take() {
+std::vector<Finding> FindingTable::take(bool two_clocks) {
+  if (two_clocks) std::erase_if(rows_, [](const Row& r) { return needs_one_clock(r.number); });
   const std::vector<char> gone = explained();
   places_.clear();
   std::vector<Finding> all;
   all.reserve(rows_.size());
   for (std::size_t i = 0; i < rows_.size(); ++i) {
-    if (gone[i]) continue;
     Row& r = rows_[i];
+    if (gone[i] || (r.finding.unproven && r.finding.count == 0)) continue;
     r.finding.folding = {.key = std::move(r.cause),
                          .peak = r.peak > 0 ? static_cast<std::int64_t>(std::min(r.peak * peak_scale, 9e18)) : 0,
                          .any_client = r.any_client,

@@ -40,7 +40,8 @@ class FindingTable {
   /// Adds a finding from another table's take(). Add the earliest first, and do not mix this with add().
   void add_finished(Finding);
   /// Without those that a more exact finding stands for. Ordered. Once.
-  [[nodiscard]] std::vector<Finding> take();
+  /// `two_clocks`: also without those of the rules that need one clock.
+  [[nodiscard]] std::vector<Finding> take(bool two_clocks = false);
   [[nodiscard]] std::uint64_t left_out() const noexcept { return left_out_; }
   /// If the table is filling up, drops the findings that have stopped occurring. They count as left out.
   void expire(model::Expiry& expiry);
@@ -58,6 +59,8 @@ class FindingTable {
     const std::span<const std::string_view>* instead = nullptr;
   };
   bool look_up(const RuleInfo&, int number, const Place&, const Conn*, std::string_view api, const Stamp& at);
+  /// Takes one occurrence from the finding with this key. A row without any stays, but is not part of the result.
+  void withdraw(const std::string& key);
   bool again(std::size_t row, const Place&, const Stamp& at);
   /// Whether a new finding can be added. In a full table it displaces less severe ones.
   bool make_room(Severity severity);

@@ -83,6 +83,18 @@ int rule_number(std::string_view id) noexcept {
   return at != rules.end() && (*at)->info.id == id ? static_cast<int>(at - rules.begin()) : -1;
 }
 
+bool needs_one_clock(int number) noexcept {
+  // These read several messages, but neither their times nor the order of the two directions.
+  static constexpr std::string_view timeless[] = {
+      "KP-COMPR-*", "KP-CRED-IN-CLEAR", "KP-FRAME-HTTP", "KP-RATIO",     "KP-SASL-PLAINTEXT", "KP-SNAPLEN",
+      "KP-SR-*",    "KP-TLS",           "KP-TLS-ALERT",  "KP-TOO-LARGE", "KP-VER-RANGE"};
+  const RuleEntry& rule = *all()[static_cast<std::size_t>(number)];
+  // One message is enough for this rule, but it compares connections if it has them.
+  if (rule.info.id == "KP-RESPONSE-IMPOSSIBLE") return true;
+  return rule.needs > Needs::exchange &&
+         std::ranges::none_of(timeless, [&](std::string_view pattern) { return matches(pattern, rule.info.id); });
+}
+
 std::vector<int> calling_order() { return computed_once<find_calling_order>(); }
 
 bool chosen(const LintOptions& options, std::string_view id) noexcept {

@@ -18,6 +18,8 @@ inline constexpr std::size_t max_rules = 256;
 [[nodiscard]] int rule_number(std::string_view id) noexcept;
 /// Numbers in the order in which rules are called: those of `instead` before the others.
 [[nodiscard]] std::vector<int> calling_order();
+/// Whether the findings of this rule can be false if the two directions have different clocks.
+[[nodiscard]] bool needs_one_clock(int number) noexcept;
 /// Chosen by these options.
 [[nodiscard]] bool chosen(const LintOptions&, std::string_view id) noexcept;
 /// The values of a rule's options, in their order.

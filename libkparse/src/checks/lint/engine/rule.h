@@ -81,6 +81,7 @@ struct Place {
   bool harmless = false;                ///< Report it as an info, whatever the rule's severity.
   bool injected = false;                ///< See Finding::injected. The Desk sets it.
   bool unproven = false;                ///< See Finding::unproven.
+  bool proves = false;                  ///< It replaces an occurrence that was reported as unproven.
   const Stamp* evidence = nullptr;      ///< For a model::Violation: the message that this one contradicts.
 };
 

@@ -40,7 +40,7 @@ class OddValues {
     using namespace error_code;
     const Asked* const exchange = desk_.traffic().exchange;
     if (exchange == nullptr) return "";
-    if (exchange->api_key == api_key::fetch) return about_replica(*desk_.conn());
+    if (exchange->api_key == api_key::fetch) return about_replica(*desk_.conn(), code);
     const Value* const odd = odd_.find(*exchange);
     if (odd == nullptr) return "";
     if (odd->node == timestamp) {
@@ -70,11 +70,16 @@ class OddValues {
   }
 
   /// Kafka's own followers use its Java client, and have client ids such as broker-2-fetcher-0 or ReplicaFetcherThread.
-  static std::string about_replica(const Conn& c) {
+  /// Another implementation's follower looks like a consumer with a wrong id, so the advice is conditional.
+  static std::string about_replica(const Conn& c, std::int16_t code) {
+    using namespace error_code;
+    // Kafka's responses to an unknown replica (Partition.followerReplicaOrThrow), and to one without CLUSTER_ACTION.
+    const bool fits =
+        code == unknown_leader_epoch || code == not_leader_or_follower || code == topic_authorization_failed;
     const bool is_broker = library_of(c.software, {}) == Library::java ||
                            c.client_id.find("etcher") != std::string::npos || c.client_id.starts_with("raft-client");
-    if (!c.inter_broker || is_broker) return "";
-    return "The request has a replica id, so the broker takes this client for a follower. A consumer sends -1. ";
+    if (!fits || !c.inter_broker || is_broker) return "";
+    return "The request has a replica id, so the broker takes this client for a follower. If it is none, send -1. ";
   }
 
   static Interest special_fields() {

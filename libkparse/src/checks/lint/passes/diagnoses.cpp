@@ -236,6 +236,9 @@ void Diagnoses::report(std::string_view rule, const Diagnosis& diagnosis, Sympto
   if (desk_.found(entry_of(number).info, number, place)) {
     Text message;
     message << subject << ": " << diagnosis.text();
+    // The diagnosis has only the bytes that the size field counts, and the rest of the message may follow them.
+    if (rule == under_rule && diagnosis.is_explained() && diagnoser_.is_followed() && !unframed_)
+      message << " Or the size field is too small.";
     desk_.say(std::move(message));
   }
   reporting_ = nullptr;

@@ -50,7 +50,8 @@ class PartitionCounts {
  private:
   static constexpr std::int32_t max_partitions = 1'000'000;
   struct Count {
-    std::uint64_t response = 0, server = 0;
+    std::uint64_t server = 0;
+    std::uint32_t response = 0;  ///< The low bits of its number, since each topic has three of these.
     std::int32_t partitions = 0, of_other_server = 0;
     bool disputed = false;
 
@@ -67,10 +68,11 @@ class PartitionCounts {
                 counts_.get(mixed(topic, server), room_)};
     response_ = desk_.responses();
     topic_ = name;
+    const auto response = static_cast<std::uint32_t>(response_);
     for (Count* const count : current_) {
-      if (count == nullptr || count->response == response_) continue;
-      *count = {.response = response_,
-                .server = server,
+      if (count == nullptr || count->response == response) continue;
+      *count = {.server = server,
+                .response = response,
                 .of_other_server = count->server != server ? count->partitions : count->of_other_server,
                 .disputed = count->is_disputed()};
     }

@@ -80,7 +80,9 @@ class TooLargeRule : public Rule {
       field_.last_record = mark;
       if (all) marks_.push_back(mark);
     };
-    if (b.complete) {
+    // Redaction may give equal records different filler.
+    const bool is_comparable = b.complete && !conn().info->redacted;
+    if (is_comparable) {
       mark_records(b, all, use);
     } else {
       use({.time = static_cast<std::uint64_t>(b.batch.base_timestamp)});  // Java keeps it in a retry or a split.
@@ -91,7 +93,7 @@ class TooLargeRule : public Rule {
     field_.records += b.complete ? b.records : b.batch.count;
     field_.largest = std::max(field_.largest, b.largest_record);
     field_.is_damaged = field_.is_damaged || !b.batch.readable;
-    field_.is_opaque = field_.is_opaque || !b.complete;
+    field_.is_opaque = field_.is_opaque || !is_comparable;
   }
 
   void end_records(const RecordsSeen& s, std::int32_t) override {

@@ -54,6 +54,37 @@ void write_contradiction(Text& t, const Desk& desk, const model::Violation& viol
   t << " " << escaped_phrase(violation.fact) << ".";
 }
 
+void write_verdict(Text& t, const model::Violation& violation, bool by_design) {
+  const Guarantee& broken = *violation.guarantee;
+  if (!by_design) t << " " << blame_for(broken) << " (" << broken.cause << ").";
+  if (!violation.remark.empty() && (violation.open == 0 || !by_design)) t << " " << escaped_phrase(violation.remark);
+  if (by_design) t << " Redpanda does this " << broken.redpanda << ".";
+}
+
+/// The function that reports this unproven occurrence again as a proven one, during a later message.
+std::function<void()> proof_of(Desk& desk, const RuleInfo& rule, const model::Violation& violation,
+                               const Place& place) {
+  Text t;
+  write_contradiction(t, desk, violation, place);
+  write_verdict(t, violation, false);
+  const Api* const api = subject(desk.frames()).api;
+  return [&desk, &rule, message = std::move(t), witness = witness_of(*desk.conn(), desk.traffic().first),
+          api = api != nullptr ? api->name : std::string_view(), topic = std::string(place.topic),
+          partition = place.partition, cause = std::string(place.cause), any_client = place.any_client,
+          broken = violation.guarantee, evidence = violation.evidence] {
+    const Place proven{.topic = topic,
+                       .partition = partition,
+                       .api = api,
+                       .cause = cause,
+                       .witness = &witness,
+                       .any_client = any_client,
+                       .stable_cause = broken->cause,
+                       .proves = true,
+                       .evidence = &evidence};
+    if (desk.found(rule, rule_number(rule.id), proven)) desk.say(Text(message));
+  };
+}
+
 }  // namespace
 
 bool departs_by_design(const Desk& desk, const Guarantee& broken) {
@@ -82,6 +113,7 @@ void report_violation(Desk& desk, const RuleInfo& rule, const model::Violation& 
                     .harmless = by_design,
                     .unproven = !by_design && violation.open != 0,
                     .evidence = &violation.evidence};
+  if (violation.on_proof != nullptr && place.unproven) *violation.on_proof = proof_of(desk, rule, violation, place);
   if (!desk.found(rule, rule_number(rule.id), place)) return;
   Text t;
   write_contradiction(t, desk, violation, place);
@@ -89,11 +121,9 @@ void report_violation(Desk& desk, const RuleInfo& rule, const model::Violation& 
     t << " That is legal if " << model::excuses_text(violation.open) << " (" << broken.cause
       << "). If you can rule that out, --set KP-RESPONSE-IMPOSSIBLE." << complete_history.name
       << "=1 makes it an error.";
-  } else if (!by_design) {
-    t << " " << blame_for(broken) << " (" << broken.cause << ").";
+  } else {
+    write_verdict(t, violation, by_design);
   }
-  if (!violation.remark.empty()) t << " " << escaped_phrase(violation.remark);
-  if (by_design) t << " Redpanda does this " << broken.redpanda << ".";
   desk.say(std::move(t));
 }
 

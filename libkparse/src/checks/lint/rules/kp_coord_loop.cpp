@@ -124,7 +124,7 @@ class CoordLoop final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    CoordLoop, Needs::traffic, .id = "KP-COORD-LOOP", .severity = Severity::error, .scope = RuleScope::group,
+    CoordLoop, Needs::traffic, .id = "KP-COORD-LOOP", .severity = Severity::warning, .scope = RuleScope::group,
     .condition =
         "For one client and one group or transactional id, FindCoordinator returns COORDINATOR_NOT_AVAILABLE (15) at "
         "least coord-loop-min times in a row, or just as often names the same broker again after a request got "

@@ -61,7 +61,8 @@ class FetchStuck final : public ChangeRule<model::FetchRepeated> {
 
 }  // namespace
 
-KPARSE_RULE(FetchStuck, Needs::traffic, .id = "KP-FETCH-STUCK", .severity = Severity::error, .scope = RuleScope::client,
+KPARSE_RULE(FetchStuck, Needs::traffic, .id = "KP-FETCH-STUCK", .severity = Severity::warning,
+            .scope = RuleScope::client,
             .condition =
                 "A client fetches a partition at the same offset at least fetch-stuck-min times in a row, each time "
                 "after the previous response, and every response has a complete batch at or after that offset. The "

@@ -21,7 +21,7 @@ class FetchUnsatisfiable final : public ChangeRule<model::MinBytesUnreachable> {
 
 }  // namespace
 
-KPARSE_RULE(FetchUnsatisfiable, Needs::message, .id = "KP-FETCH-UNSATISFIABLE", .severity = Severity::error,
+KPARSE_RULE(FetchUnsatisfiable, Needs::message, .id = "KP-FETCH-UNSATISFIABLE", .severity = Severity::warning,
             .scope = RuleScope::frame,
             .condition =
                 "A Fetch request for at least one partition has a min_bytes above the sum of the partition limits in "

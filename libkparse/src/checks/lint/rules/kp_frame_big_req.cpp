@@ -20,7 +20,7 @@ class Big final : public BigRequestRule {
 
 }  // namespace
 
-KPARSE_RULE(Big, Needs::traffic, .id = "KP-FRAME-BIG-REQ", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(Big, Needs::traffic, .id = "KP-FRAME-BIG-REQ", .severity = Severity::warning, .scope = RuleScope::frame,
             .condition = "A request is larger than socket-request-max, and the server closes the connection (FIN or "
                          "RST) without responding.",
             .why =

@@ -35,8 +35,8 @@ KPARSE_RULE(Under, WithContent{Needs::message},
             .id = "KP-FRAME-UNDER", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "In a complete message of a known API and version, a field extends past the end of the "
                          "message, and no more specific rule applies.",
-            .why = "The sender omitted a field or wrote a wrong length, or the response has a different version than "
-                   "the request.",
+            .why = "The sender omitted a field or wrote a wrong length or too small a size field, or the response has "
+                   "a different version than the request.",
             .fix = "Compare the sender's encoder with the schema of that version. The mistake may be in any field up to the one at which decoding stopped.",
             .example = "Heartbeat v0: the length of memberId is 4, but only 1 byte is left.",
             .sources = "Kafka's message schemas", .instead = instead);

@@ -95,7 +95,7 @@ class JoinGhost final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    JoinGhost, Needs::traffic, .id = "KP-JOIN-GHOST", .severity = Severity::error, .scope = RuleScope::group,
+    JoinGhost, Needs::traffic, .id = "KP-JOIN-GHOST", .severity = Severity::warning, .scope = RuleScope::group,
     .condition =
         "Two JoinGroup responses with MEMBER_ID_REQUIRED (79) issue two member ids to one client (address and client "
         "id) within ghost-ms, and only one of the ids is used afterwards. Both requests had no member id and came on "

@@ -40,7 +40,9 @@ class Mtu final : public Rule {
     const Witness& w = context.witness;
     const bool client = context.sender == Side::client;
     const std::string cause = std::string(name_of_side(context.sender)) + ' ' + w.server;
-    hit({.cause = cause, .witness = &w, .stable_cause = name_of_side(context.sender)}, [&](Text& t) {
+    const Place place{
+        .cause = cause, .witness = &w, .stable_cause = name_of_side(context.sender), .unproven = !certain};
+    hit(place, [&](Text& t) {
       if (stall.hole) {
         t << stall.size << " bytes";
       } else {
@@ -73,7 +75,8 @@ KPARSE_RULE(Mtu, Needs::packets, .id = "KP-MTU", .severity = Severity::error, .s
                 "receiver, that many bytes stay missing for 2 s although small segments arrive. Not reported "
                 "if other connections between the two hosts deliver such segments or lose small ones too, "
                 "unless the fault repeats on a later connection, or two connections stay stuck for 5 s and no "
-                "full segment arrives any more.",
+                "full segment arrives any more. It is only a notice if the capture does not show that small "
+                "segments still arrived.",
             .why =
                 "Large requests or responses time out, even if connecting and small requests work. A common reason is "
                 "a link that drops large packets, while no ICMP message makes the sender reduce them.",
