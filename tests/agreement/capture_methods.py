@@ -27,7 +27,6 @@ FEW = (
 )
 # Without a SYN, nothing shows that a request of an unknown API begins a connection, or that it is Kafka.
 UNKNOWABLE = {("b-err-raw-versions.pcap", title) for title in ("no SYN", "no SYN or FIN", "only data")}
-UNKNOWABLE.add(("b-err-raw-versions.pcap", "server's clock ahead"))  # Too few segments show that the clocks differ.
 # Without SYNs, the first recoveries do not count. That takes this event just below the threshold of its mark.
 UNKNOWABLE.add(("b-lossy-large.pcap", "no SYN"))
 # These count TCP segments, so offload changes what they can show.

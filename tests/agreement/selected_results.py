@@ -19,6 +19,7 @@ from kit.results import Checks
 GATES = {"report": ["--fail-on-incident"], "lint": ["--fail-on", "warning"]}
 OPTIONS = {"clientId": "--client", "group": "--group", "topic": "--topic"}
 HEALTHY_CLIENTS = 3
+TRANSACTION_APIS = {"AddPartitionsToTxn", "WriteTxnMarkers"}
 checks = Checks()
 
 
@@ -93,6 +94,8 @@ def unrelated_clients(report):
     for row in report["topics"]:
         if (row["topic"] or row["topicId"]) in text:
             related |= {client["clientId"] for client in row["producers"] + row["consumers"]}
+            # A broker's own clients name the topics of transactions, but are neither their producers nor consumers.
+            related |= {client["clientId"] for client in report["clients"] if TRANSACTION_APIS & client["apis"].keys()}
     return [
         client["clientId"]
         for client in report["clients"]

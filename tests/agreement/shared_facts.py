@@ -8,6 +8,7 @@ from kit.craft_steps import commit, connection, heartbeat
 from kit.incident_run import Run
 
 OUT_OF_RANGE, NOT_LEADER = 1, 6
+SHARDS = 5
 TOPIC_ID = "AQEBAQEBAQEBAQEBAQEBAQ"
 
 run = Run()
@@ -62,15 +63,34 @@ def check_losses(acks):
     before = [metadata(0.5, 1, 1, 12), *(write(1 + n, 10 * n) for n in range(5))]
     for offset, count in (40, 5), (40, 10), (45, 20), (50, 10):
         name, lost = f"acks={acks}: the next leader writes {count} records at {offset}", offset < 50
-        path = capture(before, [metadata(10, 2, 2, 12), write(11, offset, count), write(12, offset + count, 1)])
+        after = [metadata(10, 2, 2, 12), write(11, offset, count), write(12, offset + count, 1), metadata(13, 2, 2, 12)]
+        path = capture(before, after)
         report = run.json("report", path)
         errors = [f["rule"] for f in report["findings"] if f["severity"] == "error"]
         run.equal(name, (errors, losses(report)), (["KP-RECORDS-LOST"], 1) if lost else ([], 0))
         run.equal(f"{name}, without lint", losses(run.json("report", "--no-lint", path)), lost)
     # Only the batches show this one.
-    path = capture(before, [metadata(10, 2, 2, 12), write(11, 30, 5)])
+    path = capture(before, [metadata(10, 2, 2, 12), write(11, 30, 5), metadata(13, 2, 2, 12)])
     for selection in (), ("--topic", "orders"), ("--client", "app"):
         run.equal(f"acks={acks}: a single lower write {selection}", losses(run.json("report", *selection, path)), 1)
+    # Without ids, the topic may have been created again, and then have had elections of its own.
+    path = capture([metadata(0.5, 1, 1), *before[1:]], [metadata(10, 2, 2), write(11, 0), write(12, 10)])
+    report = run.json("report", path)
+    severities = [f["severity"] for f in report["findings"] if f["rule"] == "KP-RECORDS-LOST"]
+    run.equal(f"acks={acks}: a topic that may be new", (severities, losses(report)), (["notice"], 0))
+
+
+def check_merged_losses():
+    """The two leaders are in different summaries, so lint cannot compare their batches."""
+    before = [metadata(0.5, 1, 1, 12), *(produce(1 + n, 10 * n) for n in range(5))]
+    moved = [metadata(10, 2, 2, 12), produce(11, 30, 5)]
+    for after, expected in (moved, "inconclusive"), ([metadata(10, 1, 1, 12)], "noIncident"):
+        path = capture(before, after)
+        parts = [path.with_name(f"{shard}.kps") for shard in range(SHARDS)]
+        for shard, part in enumerate(parts):
+            run.json("report", "--shard", f"{shard}/{SHARDS}", "--save", part, path)
+        result = run.json("merge", *parts)["verdict"]["result"]
+        run.equal("the verdict of a merge", result, expected)
 
 
 def check_resets():
@@ -126,6 +146,7 @@ def check_backlog():
 
 check_losses(-1)
 check_losses(1)
+check_merged_losses()
 check_resets()
 check_load()
 check_leaders()

@@ -138,6 +138,8 @@ def main():
         for report in reports:  # No Metadata states the cluster of a controller.
             report["nodes"] = [n for n in report["nodes"] if "controller" not in str(n["listeners"])]
         compare(path.name, cluster, reports, ["incidents", "events", "readers", "peakLag", "nodes"])
+        details = run.run("report", "--no-lint", "--details", files[2]).stdout
+        run.expect(f"{path.name}: leaders", not re.search(r"broker \d+ leads", details), details)
         saved = run.folder / "both.kps"
         run.run("report", "--no-lint", "--save", saved, files[2])
         run.equal(f"{path.name}: merged", brief(run.json("merge", saved)["incidents"]), brief(reports[2]["incidents"]))

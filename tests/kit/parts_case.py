@@ -55,6 +55,14 @@ def causes_by_host(report):
     return [cause for cause in causes(report) if cause[0] not in ("fetch-gap", "stable-offset")]
 
 
+def may_have_new_leader(report):
+    """Then a merge cannot rule out lost records."""
+    changes = [series for series in report["timeline"]["series"] if series["name"] == "leaderChanges"]
+    return any(any(series["values"]) for series in changes) or any(
+        event["cause"] in ("closed-by-server", "connect-failed") for event in report["events"]
+    )
+
+
 def split_by_host(capture, folder, hosts=BROKERS):
     """What tcpdump would have captured on each host."""
     packets = subprocess.check_output(["zstd", "-dcf", capture])
@@ -88,5 +96,10 @@ class PartsCase(KparseCase):
         ]
 
     def assert_same(self, merged, single, ignored=frozenset(), tolerance=0):
+        """Takes whole reports, or one section of each."""
+        if "verdict" in merged and "lost records were looked for only" in (merged["verdict"]["doubt"] or ""):
+            self.assertTrue(may_have_new_leader(single))
+            verdict = {name: single["verdict"][name] for name in ("result", "coverage", "doubt")}
+            merged = merged | {"verdict": merged["verdict"] | verdict}
         found = differences(without(merged, INEXACT | ignored), without(single, INEXACT | ignored), tolerance)
         self.assertEqual(found[:10], [])

@@ -256,8 +256,12 @@ class Changes(DiffRun):
             stored = TESTS / "data/released" / release / "stored/report.json"
             result = self.diff(stored, stored)
             self.expect(f"a report of {release}", not result["diff"] and expected <= skipped(result), result)
-        warning = self.diff_text("--topic", "orders", self.store(self.base), self.base).stderr
+        result = self.diff("--topic", "orders", self.store(self.base), self.base)
+        self.expect("a capture equals its report in its only topic", not result["diff"], result)
+        warning = self.diff_text("--from", "+1s", self.store(self.base), self.base).stderr
         self.expect("a filter that cannot apply says so", "do not apply" in warning)
+        refused = self.diff_text("--api", "Produce", self.store(self.base), self.base)
+        self.expect("one side alone is not filtered", refused.returncode == 2 and not refused.stdout, refused.stdout)
 
     def earlier_causes(self):
         """A report of 0.7.0 has causes where a new one has kinds."""

@@ -321,9 +321,10 @@ case("long rebalance", join(40), {"! long-join": {"group": "readers"}})
 case("first rebalance", join(3))
 
 # Logs.
-case("truncation", truncation(2, 1), {"! records-lost": EVENTS}, "continued at offset 51")
+# Metadata v0 has no topic ids, so these may be new topics. shared_facts.py has the incidents.
+case("truncation", truncation(2, 1), {"records-lost": EVENTS}, "continued at offset 51")
 case("without an election it may be a new topic", truncation())
-case("a replaced leader", replaced_leader(35), {"! records-lost": EVENTS}, "continued at offset 71")
+case("a replaced leader", replaced_leader(35), {"records-lost": EVENTS}, "continued at offset 71")
 case("an election long before explains nothing", replaced_leader(5))
 case("one topic in two clusters", migration)
 case("retention", retention, {"! records-lost": APP, "! requests-refused": EVENTS}, "from 100 to 900")

@@ -40,9 +40,13 @@ def election(attempts, interval, served=True):
     return connection("reader", steps)
 
 
-run.equal("a coordinator after 0.7 s", errors(election(7, 0.1)), [])
-run.equal("after 14 s", errors(election(7, 2)), ["KP-COORD-LOOP"])
-run.equal("never", errors(election(7, 0.1, served=False)), ["KP-COORD-LOOP"])
+def loops(reader):
+    return [f["severity"] for f in findings(reader) if f["severity"] == "error" or f["rule"] == "KP-COORD-LOOP"]
+
+
+run.equal("a coordinator after 0.7 s", loops(election(7, 0.1)), [])
+run.equal("after 14 s", loops(election(7, 2)), ["warning"])
+run.equal("never", loops(election(7, 0.1, served=False)), ["warning"])
 
 
 def too_large(count, interval, then_split=True):

@@ -3,3 +3,4 @@
 foreach(script copies midstream proxies)
   kparse_script_test(networks_${script} ${script}.py ${shared}/captures/real)
 endforeach()
+kparse_script_test(networks_two_clocks two_clocks.py)

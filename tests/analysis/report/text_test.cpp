@@ -148,7 +148,7 @@ TEST(ReportText, DamageAndLimitsAreSaid) {
   s.tcp.held_direction_limit = 1;
   const std::string text = text_of(finish(observer), s);
   for (const char* part : {"2 TCP connections, no Kafka traffic found", "cut off inside a packet at byte 77", "3 packets in dir/node1-1.pcap truncated", "stopped",
-                           "too many live connections", "4 connections without a SYN", "5 times (the 32.0 MiB reorder buffer", "once (the 16.0 MiB reorder buffer"}) {
+                           "full (live connections)", "4 connections without a SYN", "5 times (the 32.0 MiB reorder buffer", "once (the 16.0 MiB reorder buffer"}) {
     EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
   }
 }

@@ -44,6 +44,19 @@ def fetch(offsets, high_watermark=None, session=(0, -1), granted=0):
     }
 
 
+class Count(KparseCase):
+    def test_bytes_lost_before_the_last_line_are_reported(self):
+        capture = self.craft("a.pcapng", {"steps": [ANSWERED, {"gap": 100}, *[ANSWERED] * 200]})
+        for command in ("frames", "dump"):
+            self.run_kparse(command, "--count", "50", capture)
+            self.assertIn("not seen: 100 bytes lost in 1 connection", self.said)
+
+    def test_the_unread_rest_is_no_loss(self):
+        capture = self.craft("a.pcapng", {"handshake": False, "steps": [ANSWERED] * 200})
+        self.run_kparse("frames", "--count", "1", capture)
+        self.assertEqual(self.said, "")
+
+
 class Ends(KparseCase):
     def ends(self, capture, *args):
         lines = self.lines("frames", "--ends", "--format", "ndjson", *args, capture)

@@ -49,7 +49,7 @@ class Overview(KparseCase):
         capture = self.craft("groups.pcapng", {"steps": steps})
         text = self.run_kparse("groups", capture)
         lines = text.splitlines()
-        self.assertEqual(lines[0], "202 groups, by lag at the end of the capture")
+        self.assertEqual(lines[0], "202 groups, by their last lag (kparse report has the peaks)")
         self.assertRegex(lines[2], r"^  g199 .* ≥ 200 +1 of 2 ")
         self.assertRegex(lines[3], r"^  g198 [^≥]* 199 +1 ")
         self.assertRegex(lines[20], r"^  refused ")

@@ -13,7 +13,7 @@ if(KPARSE_TOOLS)
   find_package(Python3 COMPONENTS Interpreter)
   if(Python3_FOUND)
     add_test(NAME python_kafka_xerial COMMAND Python3::Interpreter ${CMAKE_CURRENT_LIST_DIR}/python_kafka_xerial.py $<TARGET_FILE:kparse_command>)
-    foreach(test budget paste containers search filters terminal assignments draft_produce topic_ids log_segments typed_headers overview
+    foreach(test budget open_connections paste containers search filters terminal assignments draft_produce topic_ids log_segments typed_headers overview
                  overwriting result_files unfinished large_archives header_report header_copies header_fates header_resends cut_records frame_details suggested_commands
                  cut_latency cut_paste hints cited_packets kept_files sheets url_credentials record_selections fates batches shared_client_ids separate help
                  annotate group_payloads fragments authors_input client_versions queued_latency file_modes status unknown_tags inferred_names)

@@ -63,13 +63,13 @@ class ColumnReader {
     if (!fields.is_valid()) throw nb::python_error();
     for (ColumnReader& child : children_)
       if (const nb::object field = child.value(row); !field.is_none()) fields[child.name_] = field;
-    return std::move(fields);
+    return fields;
   }
   [[nodiscard]] nb::object slice(std::int32_t from, std::int32_t end) {
     if (type_ == 'L') {
       nb::list items;
       for (std::int32_t i = from; i < end; ++i) items.append(children_.front().value(i));
-      return std::move(items);
+      return items;
     }
     const std::string_view bytes(static_cast<const char*>(array_->buffers[2]) + from, end - from);
     auto& [known, made] = recent_[bytes.size() % recent_.size()];

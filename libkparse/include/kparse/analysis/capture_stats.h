@@ -33,7 +33,7 @@ struct TcpStats {
   FilteredPackets filtered = {};
   /// Segments that were acknowledged well before their own time, as when each direction has its own clock.
   std::uint64_t early_acks = 0;
-  std::uint64_t early_ack_ns = 0;  ///< By how much, in total.
+  std::uint64_t early_ack_ns = 0;  ///< `early_acks` times the least difference of the clocks.
 };
 
 /// One interface of one file. A pcap file has interface 0 only.

@@ -23,6 +23,7 @@
 #include "protocol/dump/payload.h"
 #include "protocol/records/unread_bytes.h"
 #include "protocol/schema/enums.h"
+#include "protocol/schema/value_credentials.h"
 
 namespace kparse::analysis {
 namespace {
@@ -249,6 +250,8 @@ class HexView::Fields {
     const Bytes length = all.first(all.size() - value.size());
     const std::string size = plural(value.size(), "byte");
     if (value.empty()) return rows_.field(all, depth, name, size);
+    if (redacts_ && member_data_holds_credential(f, value))
+      return rows_.field(all, depth, name, redacted_text, length.size());
     std::optional<ViewedMessage> inner = message_in(guide_.kind_of(f), value);
     if (!inner) {
       JsonWriter unseen;

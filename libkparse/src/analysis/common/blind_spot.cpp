@@ -74,8 +74,9 @@ std::string blind_spot(const RunStats& run, const std::optional<MessageCounts>& 
                        std::uint64_t undelivered_bytes) {
   if (!has_requests(run)) return "";
   if (extract_mark::of_inputs(run).selected) return "a selection by kparse extract lacks messages and the network";
-  if (clocks_differ_much(run.tcp)) return "the capture's two directions are out of order";
+  if (has_two_clocks(run.tcp)) return "the capture's two directions have different clocks";
   if (run.connections.dropped_bodies > 0) return "large messages exceeded --memory-budget";
+  if (run.tcp.evicted > 0) return "open connections exceeded --memory-budget";
   if (!counts) return "";
   if (counts->encrypted_bytes > counts->message_bytes) return "most of the traffic stayed encrypted";
   if (const Losses losses = losses_of(*counts, undelivered_bytes); losses.dropped + losses.cut >= most_missing)

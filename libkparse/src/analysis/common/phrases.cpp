@@ -55,8 +55,7 @@ std::string time_of_day(std::int64_t time_ns, const RunStats& run) {
 
 bool follows_budget(const TableLimit& limit) {
   // Saved summaries identify a limit only by its name. These are the ends of names.
-  static constexpr std::string_view fixed[] = {"live connections",
-                                               "connections without data",
+  static constexpr std::string_view fixed[] = {"connections without data",
                                                "translations and proxies",
                                                "requests kept for their answer",
                                                "list of one message",

@@ -85,10 +85,14 @@ struct Printer {
     }
     if (by_leader.empty()) return;
     page.title("Leaders");
+    // The rows do not say which cluster they are of, and each cluster numbers its brokers anew.
+    const bool may_share_ids = all.with_network != nullptr && all.with_network->cluster_ids.size() > 1;
     std::vector<std::string> leaders;
     for (const auto& [leader, n] : by_leader)
       leaders.push_back(leader < 0 ? plural(n, "partition") + " without a leader"
-                                   : fmt::format("broker {} leads {}", leader, plural(n, "partition")));
+                        : may_share_ids
+                            ? fmt::format("all brokers with id {} together lead {}", leader, plural(n, "partition"))
+                            : fmt::format("broker {} leads {}", leader, plural(n, "partition")));
     page.items(2, "", leaders);
     if (changes > 0)
       page.line(2, Style::yellow, plural(changes, "leader change"));

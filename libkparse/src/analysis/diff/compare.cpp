@@ -48,6 +48,12 @@ void weigh_coverage(Comparer& c, const Side& before, const Side& after) {
     return (before.unfinished && may_be_in_unread_part(d.before, d.after)) ||
            (after.unfinished && may_be_in_unread_part(d.after, d.before));
   });
+  if (c.before.has_two_clocks || c.after.has_two_clocks) {
+    for (const char* what : {"incident", "latency", "lag"}) {
+      std::erase_if(c.out.differences, [&](const Difference& d) { return d.what == what; });
+      c.skip(what, "The two directions of one side have different clocks.");
+    }
+  }
   if (const std::string why = doubt_of(before.report); !why.empty()) {
     c.out.doubt = "on the old side, " + why;
   } else if (const std::string why_new = doubt_of(after.report); !why_new.empty()) {

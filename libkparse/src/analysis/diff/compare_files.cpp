@@ -103,10 +103,25 @@ std::optional<std::string> selection_of(const JsonValue& report) {
 }
 
 /// Times do not count, because each capture has its own, and rates take them into account.
+std::string without_times(const std::string& words) {
+  return words.substr(0, std::min(words.find(" --from "), words.find(" --to ")));
+}
+
+bool was_made_with(const JsonValue& report, const SelectedTraffic& wanted) {
+  const std::optional<std::string> stored = selection_of(report);
+  return stored && without_times(*stored) == without_times(as_typed(wanted));
+}
+
+/// Whether the options select traffic, other than by topic or time, that this stored report was not narrowed to.
+bool lacks_selection(const JsonValue& report, const PipelineOptions& pipeline) {
+  SelectedTraffic wanted = selected_traffic(pipeline);
+  if (!selection_of(report) || was_made_with(report, wanted)) return false;
+  wanted.filter.topics.clear();
+  const bool narrows = wanted.filter.any() || !wanted.ports.empty() || !wanted.packet_filter.empty();
+  return narrows && !was_made_with(report, wanted);
+}
+
 bool selections_differ(const JsonValue& before, const JsonValue& after) {
-  const auto without_times = [](const std::string& words) {
-    return words.substr(0, std::min(words.find(" --from "), words.find(" --to ")));
-  };
   const std::optional<std::string> one = selection_of(before), other = selection_of(after);
   return one && other && without_times(*one) != without_times(*other);
 }
@@ -119,11 +134,19 @@ struct DiffInput {
 
 Status compare_inputs(DiffInput before, DiffInput after, const Options& options, Comparison& comparison,
                       std::string_view& nothing_analysed) {
-  // If a stored report has other topics too, both sides are read whole and then narrowed in the same way.
+  // If a stored report has other traffic too, both sides are read whole and then narrowed in the same way.
   std::vector<std::string> topics;
   for (DiffInput* input : {&before, &after}) {
     if (Status status = read_stored(input->name, input->pipeline, input->side.report); !status.ok()) return status;
-    if (has_other_topics(input->side.report, input->pipeline.filter.topics)) topics = input->pipeline.filter.topics;
+    const JsonValue& report = input->side.report;
+    if (report.IsNull()) continue;
+    if (lacks_selection(report, input->pipeline)) {
+      const std::string why = "only --topic can narrow a stored report; make it with the same filters";
+      diagnostics_of(input->pipeline).error(input->name, why);
+      return {Failure::bad_filter, input->name + ": " + why};
+    }
+    const std::vector<std::string>& wanted = input->pipeline.filter.topics;
+    if (has_other_topics(report, wanted) || !was_made_with(report, selected_traffic(input->pipeline))) topics = wanted;
   }
   bool unfiltered = false;
   for (DiffInput* input : {&before, &after}) {

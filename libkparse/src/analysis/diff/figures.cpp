@@ -151,6 +151,11 @@ class FigureReader {
     if (out_.not_judged.empty() && !out_.has_kinds && !member(report_, "operations").IsArray())
       out_.not_judged = "Its release knew few causes of incidents.";
     add_counts(out_.seen, member(report_, "seen"));
+    // A report of schema 1 also has this row for a few late packets, and then has no doubt.
+    const bool is_proof =
+        number_at(report_, "schemaVersion") > 1 || !text_at(member(report_, "verdict"), "doubt").empty();
+    for (const Json& row : elements(member(member(report_, "seen"), "notSeen")))
+      if (is_proof && text_at(row, "what") == "clocks") out_.has_two_clocks = true;
     for (const Json& row : elements(member(report_, "tls"))) out_.encrypted_bytes += number_at(row, "sealedBytes");
     for (const Json& row : elements(member(report_, "headers")))
       out_.headers[text_at(row, "name")] += number_at(row, "records");

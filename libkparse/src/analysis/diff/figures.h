@@ -72,6 +72,7 @@ struct Figures {
   bool has_incidents = false;
   bool has_kinds = false;  ///< Otherwise its incidents have the causes of 0.7.0 and earlier.
   bool has_readers = false;
+  bool has_two_clocks = false;
   std::string not_judged;
   Counts seen;
   double bytes = 0;  ///< Of Kafka messages.

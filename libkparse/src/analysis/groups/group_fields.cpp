@@ -7,6 +7,7 @@
 #include "base/support/saturate.h"
 #include "kparse/events.h"
 #include "kparse/json.h"
+#include "protocol/schema/credentials.h"
 
 namespace kparse::analysis::groups {
 namespace {
@@ -43,6 +44,7 @@ struct GroupFields {
     const bool decoded =
         g.protocol_type == "connect" && JsonDump(JsonOptions{}).payload(json, "connect-assignment", -1, -1, raw, error);
     if (!json.ok() || error.code == Code::noMemory) throw_no_memory();
+    if (!decoded && holds_credential(text(raw), Forms::certain)) return f.text("assignment", redacted_text);
     f.add("assignment", decoded ? FieldType::json : FieldType::binary, decoded ? json.view() : text(raw));
   }
 

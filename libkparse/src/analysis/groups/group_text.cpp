@@ -346,7 +346,7 @@ void compose_overview(Page& page, const std::vector<OverviewRow>& rows, const Gr
   const bool capped = !beyond_budget(seen.limits).empty();
   page.section("overview");
   page.heading(styled(Style::bold, (capped ? "At least " : "") + plural(total, "group") +
-                                       (total > 1 ? ", by lag at the end of the capture" : "")));
+                                       (total > 1 ? ", by their last lag (kparse report has the peaks)" : "")));
   Table table({{"group"},
                {"kind"},
                {"members", Align::right},

@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "analysis/common/phrases.h"
+#include "analysis/incidents/kinds.h"
 #include "analysis/incidents/signals.h"
 #include "analysis/pipeline/not_seen.h"
 #include "analysis/render/human.h"
@@ -74,6 +75,17 @@ bool has_unlisted_wrong_crc(const Summary& summary) {
   });
 }
 
+/// Only KP-RECORDS-LOST compares the batches from before a restart or a change of leader with those after it, and a
+/// merge does not run it again.
+bool may_have_unlisted_loss(const Summary& summary, const Verdict& found) {
+  if (summary.run.merged.parts <= 1) return false;
+  const auto may_be_restart = [](const Incident& event) {
+    return event.cause == closed_by_server::kind.id || event.cause == connect_failed::kind.id;
+  };
+  return (summary.timeline && !summary.timeline->leader_changes.values.empty()) ||
+         std::ranges::any_of(found.events, may_be_restart);
+}
+
 void compose_line(Page& page, const TimelineEntry& entry, const Verdict& found, const Summary& summary,
                   const report::Report& report) {
   const Incident& event = *entry.event;
@@ -117,6 +129,10 @@ CheckResult check_of(const Summary& summary, const Verdict* found, bool limited)
                        .limited = limited};
   if (found != nullptr && outcome.doubt.empty() && has_unlisted_wrong_crc(judged_summary(summary)))
     outcome.doubt = "a batch has a wrong CRC, and the lint rule KP-CRC did not list it";
+  if (found != nullptr && found->list.empty() && outcome.doubt.empty() && may_have_unlisted_loss(summary, *found)) {
+    outcome.doubt =
+        "a leader changed or may have restarted, and lost records were looked for only within each shard or summary";
+  }
   if (const auto& judged = judged_summary(summary).observations; judged && judged->filtered) {
     outcome.selection_doubt = "only the selected messages were analysed";
   } else if (found != nullptr && found->possibly_selected > 0) {

@@ -24,8 +24,9 @@ struct UsualReason {
   std::string_view check;  ///< What tells it from the other reasons.
 };
 
-/// What a line rests on. A capture that lacks messages, or has two clocks, can feign a time or an absence.
-enum class Basis : std::uint8_t { statement, timing };
+/// What a line rests on. Each value includes those before it. A capture that lacks messages can feign a time or an
+/// absence. One with two clocks can also feign the order of messages on different connections.
+enum class Basis : std::uint8_t { statement, order, timing };
 
 struct Kind {
   std::string_view id;

@@ -15,7 +15,7 @@ namespace incidents {
 namespace {
 
 /// Adds the lines of the cluster that `facts` has selected.
-void add_lines(Facts& facts, std::string_view cluster, bool has_timing, std::vector<Line>& all) {
+void add_lines(Facts& facts, std::string_view cluster, Basis available, std::vector<Line>& all) {
   const auto key_of = [](const Line& line) {
     return std::tuple(line.evidence.front().packet.packet, line.cause, line.summary);
   };
@@ -23,7 +23,7 @@ void add_lines(Facts& facts, std::string_view cluster, bool has_timing, std::vec
   for (std::size_t i = 0; i < all.size(); ++i) of_other_clusters.emplace(key_of(all[i]), i);
 
   for (const Kind* kind : kinds) {
-    if (kind->basis == Basis::timing && !has_timing) continue;
+    if (kind->basis > available) continue;
     Lines lines(facts);
     kind->list(facts, lines);
     earlier_releases::add_lines(facts, kind->id, lines);
@@ -67,13 +67,15 @@ Verdict list_events(const Summary& summary, Facts& facts) {
   const bool is_extract = extract_mark::of_inputs(judged.run).selected;
   Verdict verdict;
   verdict.several_clusters = facts.clusters().size() > 1;
-  verdict.has_timing = !is_extract && !clocks_differ_much(judged.run.tcp);
+  Basis available = is_extract ? Basis::order : Basis::timing;
+  if (has_two_clocks(judged.run.tcp)) available = Basis::statement;
+  verdict.has_timing = available == Basis::timing;
 
   std::vector<Line> lines;
   std::vector<ReaderState> readers;
   for (const std::string_view cluster : facts.clusters()) {
     facts.select(cluster);
-    add_lines(facts, cluster, verdict.has_timing, lines);
+    add_lines(facts, cluster, available, lines);
     add_readers(facts, cluster, readers);
   }
   sort_rows(lines, {}, &Line::start_ns);

@@ -2,6 +2,7 @@
 #include "analysis/pipeline/connection_table.h"
 
 #include "base/support/proxy_comments.h"
+#include "model/core/connection_limit.h"
 #include "model/network/ports.h"
 
 namespace kparse::analysis {
@@ -25,6 +26,8 @@ ConnectionTable::ConnectionTable(const PipelineOptions& options, TlsShared& tls,
     : split_(split),
       follows_other_shards_(split != nullptr && options.split.shards > 1 && options.filter.hosts.empty() &&
                             options.filter.conversations.empty()),
+      max_connections_(more.keeps_whole_messages ? std::nullopt
+                                                 : std::optional(model::open_connection_limit(options.memory_budget))),
       ports_(options.ports),
       facts_(facts),
       lanes_(std::move(lanes)),
@@ -131,6 +134,16 @@ void ConnectionTable::dispose(std::uint32_t slot) {
 }
 
 bool ConnectionTable::wants_segments() const noexcept { return lanes_.front().observer.wants() & Wants::segments; }
+
+capture::Interest ConnectionTable::interest(const capture::Conn& tcp) const noexcept {
+  // kparse extract reads the packets again without this table, and must then evict the same connections.
+  if (!max_connections_) return capture::Interest::some;
+  const TcpConnection* const connection = connection_of(tcp);
+  if (connection == nullptr) return capture::Interest::none;
+  const bool has_kafka_port = is_kafka_port(tcp.sender(0).port) || is_kafka_port(tcp.sender(1).port);
+  const bool is_kafka = connection->has_kafka() || (connection->info().tls != nullptr && has_kafka_port);
+  return is_kafka ? capture::Interest::high : capture::Interest::some;
+}
 
 void ConnectionTable::on_segment(capture::Conn& tcp, const SegmentSeen& segment) {
   TcpConnection* const connection = connection_of(tcp);

@@ -52,6 +52,8 @@ class ConnectionTable final : public capture::StreamHandler, capture::Waits::Own
   bool on_horizon(std::uint64_t position) override;
   void end_wait(void* subject, bool early) override;
   [[nodiscard]] bool wants_segments() const noexcept override;
+  [[nodiscard]] std::optional<std::size_t> max_connections() const noexcept override { return max_connections_; }
+  [[nodiscard]] capture::Interest interest(const capture::Conn& tcp) const noexcept override;
   void prefetch(std::span<const capture::Flow, prefetch_steps> soon) const noexcept override;
 
   void dispose(std::uint32_t slot);
@@ -60,6 +62,7 @@ class ConnectionTable final : public capture::StreamHandler, capture::Waits::Own
 
   const ConnectionSplit* const split_;
   const bool follows_other_shards_;
+  const std::optional<std::size_t> max_connections_;              ///< Empty if the budget does not apply.
   std::optional<std::pair<Stamp, FilteredPackets>> other_shard_;  ///< Of the newest segment, if another shard has it.
   const PortSet& ports_;
   StreamFacts& facts_;

@@ -56,6 +56,7 @@ class ConnectionCoverage {
     if (--totals_.skip_ < 0) [[unlikely]]
       totals_.inspect(connection, message);
   }
+  [[nodiscard]] bool has_kafka() const noexcept { return kafka_; }
   void sasl_token() noexcept { kafka_ = true; }
   void malformed_request() noexcept { kafka_ = requests_ = true; }
   void gap(const Gap& gap) noexcept;

@@ -2,6 +2,7 @@
 #include "analysis/pipeline/event_source.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "analysis/pipeline/connection_table.h"
@@ -33,6 +34,14 @@ void prepare(Cluster& cluster, const PipelineOptions& options) {
   shared.producers.entry_limit = budget.rows(Producers::limit);
   shared.leader_limit = budget.rows(Leaders::limit);
   shared.keeps_leaders = &cluster == options.cluster;
+}
+
+/// For a reading that ends early. The rest of the input could refute the other entries, such as a missing direction.
+void warn_of_losses_so_far(RunStats stats, DiagnosticHandler& diagnostics) {
+  constexpr std::array certain{"lost", "droppedBodies", "tls", "linkType", "tunnel", "malformedPackets", "selected"};
+  std::erase_if(stats.not_seen, [&](const NotSeen& entry) { return std::ranges::count(certain, entry.what) == 0; });
+  stats.notes.clear();
+  warn_of_not_seen(stats, false, diagnostics);
 }
 
 }  // namespace
@@ -177,12 +186,21 @@ RunStats EventSource::snapshot() const {
 
 bool EventSource::holds_events() const noexcept { return pass_ && pass_->connections.holds_events(); }
 
+bool EventSource::has_two_clocks() const noexcept {
+  return pass_ && analysis::has_two_clocks(pass_->reading.tcp_stats());
+}
+
 bool EventSource::reports_progress() const noexcept { return pass_ && pass_->reading.reports_progress(); }
 
 RunStats EventSource::finish() {
   DiagnosticHandler& diagnostics = diagnostics_of(options_);
   RunStats stats;
   if (status_.ok()) {
+    const bool has_reached_count =
+        more_.destination != nullptr && more_.destination->wanted() && !options_.output->wanted();
+    // Before the end of the reading gives up the holes that later packets would have filled.
+    if (has_reached_count && options_.warns_of_not_seen && !more_.warns_after_stop)
+      warn_of_losses_so_far(snapshot(), diagnostics);
     stats = pass_->reading.finish(true, more_.source);
   } else {
     diagnostics.error("", status_.detail);

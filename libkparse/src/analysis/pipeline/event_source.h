@@ -45,7 +45,9 @@ struct EventOptions {
   /// With `as_given`, for an observer that selects topics only at the end: the names that it knows.
   std::function<TopicNames()> final_names = {};
   bool warns_after_stop = false;      ///< Of what was not seen, also if PipelineOptions::output is no longer wanted.
-  bool keeps_whole_messages = false;  ///< Whatever PipelineOptions::memory_budget is.
+  bool keeps_whole_messages = false;  ///< And open connections, whatever PipelineOptions::memory_budget is.
+  /// Where the lines go. If it is still wanted and PipelineOptions::output is not, --count has ended the reading.
+  const Output* destination = nullptr;
   ProxyCorrections* proxy_corrections = nullptr;  ///< Those of an earlier reading. This one adds its own.
 };
 
@@ -70,6 +72,8 @@ class EventSource {
   [[nodiscard]] RunStats snapshot() const;
   /// Whether events of the packets so far may still come. See capture::Waits.
   [[nodiscard]] bool holds_events() const noexcept;
+  /// Whether the packets so far prove it. Only for the thread that reads them.
+  [[nodiscard]] bool has_two_clocks() const noexcept;
   /// Whether DiagnosticHandler::on_progress is running.
   [[nodiscard]] bool reports_progress() const noexcept;
   /// Closes all connections, and warns of what was not seen.

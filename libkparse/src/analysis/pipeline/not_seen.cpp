@@ -67,11 +67,12 @@ void add_tcp(const capture::TcpStats& tcp, std::vector<NotSeen>& list) {
     list.push_back({"syns", 0, "SYN packets (check the capture filter), and so new and refused connections"});
   if (tcp.filtered.fins)
     list.push_back({"fins", 0, "FIN packets (check the capture filter), and so the ends of connections"});
-  if (const std::int64_t lead_ns = clock_difference_ns(tcp); lead_ns > 0)
+  if (has_two_clocks(tcp))
     list.push_back({"clocks", tcp.early_acks,
-                    fmt::format("true latencies and order: {} acknowledged {} or more before being captured, on "
-                                "average (check whether the two directions have different clocks)",
-                                plural(tcp.early_acks, "segment was", "segments were"), human_duration(lead_ns))});
+                    fmt::format("true latencies and order: {} acknowledged before being captured, so the clocks of the "
+                                "two directions differ by {} or more",
+                                plural(tcp.early_acks, "segment was", "segments were"),
+                                human_duration(static_cast<std::int64_t>(tcp.early_ack_ns / tcp.early_acks)))});
 }
 
 // JSON (Not seen): These values concern files:
@@ -222,14 +223,13 @@ std::string batch_limit_advice(std::uint64_t over_limit) {
   return over_limit > 0 ? fmt::format(" (raise --max-batch or --max-ratio for {})", human_count(over_limit)) : "";
 }
 
-std::int64_t clock_difference_ns(const capture::TcpStats& tcp) noexcept {
-  constexpr std::uint64_t least_early_acks = 4;  // A needless retransmission of a dropped packet looks like one.
-  return tcp.early_acks < least_early_acks ? 0 : static_cast<std::int64_t>(tcp.early_ack_ns / tcp.early_acks);
-}
-
-bool clocks_differ_much(const capture::TcpStats& tcp) noexcept {
-  constexpr std::int64_t least_judged_delay_ns = 75'000'000;
-  return clock_difference_ns(tcp) >= least_judged_delay_ns;
+bool has_two_clocks(const capture::TcpStats& tcp) noexcept {
+  constexpr std::uint64_t least_early_acks = 3;
+  if (tcp.early_acks < least_early_acks) return false;
+  // A host's queues often delay a few packets a little, and seldom for long. Two clocks affect many packets.
+  constexpr std::uint64_t long_ns = 10'000'000, beyond_queues_ns = 1'000'000'000;
+  const std::uint64_t lead_ns = tcp.early_ack_ns / tcp.early_acks, packets_for_each = lead_ns >= long_ns ? 500 : 50;
+  return lead_ns >= beyond_queues_ns || tcp.early_acks >= tcp.packets / packets_for_each;
 }
 
 void explain(RunStats& stats) {

@@ -13,10 +13,9 @@
 
 namespace kparse::analysis {
 
-/// The least by which the clocks of the two directions differ, or 0 if nothing shows that they do.
-[[nodiscard]] std::int64_t clock_difference_ns(const capture::TcpStats& tcp) noexcept;
-/// Whether the clocks of a connection's two directions differ by enough to look like a delay.
-[[nodiscard]] bool clocks_differ_much(const capture::TcpStats& tcp) noexcept;
+/// Whether the packets prove that the two directions have different clocks. They show only the least difference, so
+/// nothing follows from times and order then.
+[[nodiscard]] bool has_two_clocks(const capture::TcpStats& tcp) noexcept;
 
 /// Sets `not_seen` and `notes` from the other members.
 void explain(RunStats& stats);

@@ -31,6 +31,9 @@ void tell(const capture::FileInfo& f, DiagnosticHandler& diagnostics) {
 /// Several captures are one observation: a limit that they reach together is of none of them.
 void tell_limits(const RunStats& s, DiagnosticHandler& diagnostics) {
   const std::string file = s.inputs.size() == 1 ? s.inputs[0].name : "";
+  if (const std::uint64_t n = s.tcp.evicted; n > 0)
+    diagnostics.warning(file, "too many connections were open, so kparse stopped following " + std::to_string(n) +
+                                  " idle ones, and messages may be missing (raise --memory-budget)");
   if (s.tcp.maybe_old > 0)
     diagnostics.warning(file,
                         "connections without a SYN that may be retransmissions of one that closed long before: " + std::to_string(s.tcp.maybe_old));

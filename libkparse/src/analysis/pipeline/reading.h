@@ -57,6 +57,7 @@ class Reading {
   [[nodiscard]] RunStats finish(bool loud, const PacketSource* source = nullptr);
   /// The same so far.
   [[nodiscard]] RunStats stats(const PacketSource* source = nullptr) const;
+  [[nodiscard]] const capture::TcpStats& tcp_stats() const noexcept { return reader_.tcp_stats(); }
   /// What is wrong with the packet filter, or "". No packet passes such a filter.
   [[nodiscard]] std::string filter_error() const;
   [[nodiscard]] bool reports_progress() const noexcept { return reports_progress_; }

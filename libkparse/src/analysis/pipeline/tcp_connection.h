@@ -68,6 +68,7 @@ class TcpConnection final : ConnectionHandler {
   void begin_missed(int direction) noexcept;
 
   [[nodiscard]] const ConversationInfo& info() const noexcept { return route_.info; }
+  [[nodiscard]] bool has_kafka() const noexcept { return coverage_.has_kafka(); }
   /// Adds the connection, which is still open, to a snapshot.
   void count(const capture::Conn& tcp, ConnectionCounts& counts) const { coverage_.count(info(), tcp, 0, counts); }
   void prefetch(int direction, int step) const noexcept {

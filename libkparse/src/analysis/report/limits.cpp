@@ -7,6 +7,7 @@
 
 #include "analysis/common/bounded_table.h"
 #include "capture/tcp/tcp.h"
+#include "model/core/connection_limit.h"
 #include "analysis/pipeline/event_order.h"
 #include "analysis/render/human.h"
 #include "analysis/report/headers/headers.h"
@@ -83,7 +84,7 @@ std::vector<TableLimit> limits_reached(const Report& r) {
 
   constexpr capture::TcpOptions most;
   const capture::TcpStats& tcp = r.summary.tcp;
-  out.push_back({"live connections", most.max_connections, tcp.evicted});
+  out.push_back({"live connections", model::open_connection_limit(r.summary.memory_budget), tcp.evicted});
   out.push_back({"connections without data", most.max_silent, tcp.silent_evicted});
   out.push_back({"closed connections", most.max_closed, tcp.maybe_old, Why::forgotten});
   out.push_back({"bytes behind holes", most.max_held, tcp.held_limit, Why::holes});

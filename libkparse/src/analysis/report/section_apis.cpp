@@ -152,7 +152,8 @@ void text_api_table(Page& page, const Report& r, const char* title, std::vector<
   const std::size_t most = r.shows_all() ? rows.size() : std::min<std::size_t>(rows.size(), 6);
   // Produce and Fetch are what most readers look for, also where other requests outnumber them.
   if (most < rows.size())
-    std::ranges::stable_partition(rows, [](const ApiRow* a) { return a->key == api_key::produce || a->key == api_key::fetch; });
+    std::stable_partition(rows.begin(), rows.end(),
+                          [](const ApiRow* a) { return a->key == api_key::produce || a->key == api_key::fetch; });
   for (const ApiRow* a : std::span(rows).first(most)) {
     const std::string star = a->long_polls > 0 && a->own_latency.count() > 0 ? "*" : "";
     std::vector<std::string> cells = {api_name(a->key), human_count(a->requests)};

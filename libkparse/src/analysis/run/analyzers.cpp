@@ -332,6 +332,10 @@ void Analyzers::start_from(const model::Placement& placement) {
   if (lint_model_) lint_model_->part<model::Brokers>().start_from(placement);
 }
 
+void Analyzers::watch_clocks(const EventSource& events) {
+  if (linter_) linter_->watch_clocks([&events] { return events.has_two_clocks(); });
+}
+
 void Analyzers::tick(std::int64_t time_ns) {
   if (traffic_ != nullptr) traffic_->tick(time_ns);
   if (linter_) linter_->advance(time_ns);
@@ -380,7 +384,7 @@ Summary Analyzers::begin_summary(RunStats run) const {
 
 void Analyzers::add_findings(const lint::Engine& linter, std::vector<Finding> findings, Summary& summary) const {
   Findings found = findings_of(linter, with_names(std::move(findings), summary.inferred_names));
-  const model::RecordCounts records = linter.record_counts();
+  const model::RecordCounts records = has_two_clocks(summary.run.tcp) ? model::RecordCounts() : linter.record_counts();
   found.acknowledged = {.count = records.acknowledged,
                         .seen_again = records.seen_again,
                         .uncompared = records.uncompared,
@@ -416,7 +420,7 @@ void Analyzers::end_summary(Summary& summary) const {
 
 Summary Analyzers::snapshot(RunStats run) const {
   Summary summary = begin_summary(std::move(run));
-  if (linter_) add_findings(*linter_, linter_->findings_so_far(), summary);
+  if (linter_) add_findings(*linter_, linter_->findings_so_far(has_two_clocks(summary.run.tcp)), summary);
   for (const auto& [analyzer, unselected] : all_) analyzer->snapshot(unselected ? summary.unselected.front() : summary);
   if (choice_) choice_->apply(summary);
   end_summary(summary);
@@ -425,7 +429,8 @@ Summary Analyzers::snapshot(RunStats run) const {
 
 Summary Analyzers::finish(RunStats run) {
   Summary summary = begin_summary(std::move(run));
-  if (linter_) add_findings(*linter_, linter_->finish(last_packet(summary.run)), summary);
+  if (linter_)
+    add_findings(*linter_, linter_->finish(last_packet(summary.run), has_two_clocks(summary.run.tcp)), summary);
   for (const auto& [analyzer, unselected] : all_) analyzer->finish(unselected ? summary.unselected.front() : summary);
   if (choice_) {
     choice_->apply(summary);

@@ -68,6 +68,8 @@ class Analyzers {  // NOLINT(clang-analyzer-optin.performance.Padding): later me
   [[nodiscard]] model::Placement placement() { return model::placement_of(model_); }
   /// Call it before the first event.
   void start_from(const model::Placement& placement);
+  /// Keeps the finding listener from what two clocks can feign. `events` must last until finish().
+  void watch_clocks(const EventSource& events);
 
   void tick(std::int64_t time_ns);
   /// Drops what is idle, if that is due. See AnalyzerOptions::expires_after_ns.

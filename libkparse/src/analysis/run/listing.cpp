@@ -45,6 +45,7 @@ struct ListingInput {
   const PipelineOptions& pipeline;
   const AnalyzerOptions* analyzers;
   Summary* summary;
+  const Output& out;
   RecordOut* records;      ///< Gets the records in place of the output, unless it is null.
   bool chosen = true;      ///< Whether the filters select the current event.
   bool explained = false;  ///< The reading has said why nothing was selected, or it read nothing.
@@ -64,6 +65,7 @@ struct ListingInput {
     }
     EventOptions more{.as_given = &options, .needs_names = true, .reads_drafts = setup.records.draft != nullptr};
     more.warns_after_stop = records != nullptr;
+    more.destination = &out;
     std::optional<Chooser> chooser;
     if (has_filters(options)) {
       chooser.emplace(options, *options.cluster, observer, chosen);
@@ -359,7 +361,7 @@ Status list_with(const std::vector<std::string>& files, const PipelineOptions& p
     reading.output = options.count > 0 ? &limit : &out;
     if (reading.cluster == nullptr) reading.cluster = &cluster;
     const ListingSetup setup{options, files, rows, analyzers != nullptr && analyzers->finding_listener != nullptr};
-    ListingInput input{reading, analyzers, summary, records};
+    ListingInput input{reading, analyzers, summary, out, records};
     Status status = (options.listing == Listing::records ? list_records : list_messages)(input, setup, limit, out);
     out.flush();
     return status;

@@ -168,6 +168,7 @@ class PipelineRun {
     };
     events_ =
         std::make_unique<EventSource>(analyzers_->pipeline_options(), files_, cluster(), analyzers_->observer(), more);
+    analyzers_->watch_clocks(*events_);
     return {};
   }
 

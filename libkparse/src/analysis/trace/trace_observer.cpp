@@ -8,8 +8,10 @@
 #include "analysis/common/topic_names.h"
 #include "protocol/decode/message_secrets.h"
 #include "protocol/headers/trace_context.h"
+#include "protocol/records/record_mask.h"
 #include "kparse/analysis/summary.h"
 #include "kparse/record_walk.h"
+#include "base/support/ascii.h"
 #include "base/support/saturate.h"
 #include "base/support/extract_inputs.h"
 #include "base/support/stored_hash.h"
@@ -18,6 +20,14 @@
 namespace kparse::analysis::trace {
 
 namespace {
+
+/// A long key loses its credentials first, because the cut could remove what shows them to be such.
+std::string shortened_key(std::string_view key) {
+  constexpr std::size_t longest = 256;
+  std::string masked;
+  if (key.size() > longest && mask_value({}, bytes_of(key), masked)) key = masked;
+  return std::string(clipped(key, longest));
+}
 
 Options prepared(Options o, const model::Budget& budget) {
   if (o.by == Options::By::key && !o.only.empty()) o.keys.push_back(o.only);
@@ -75,7 +85,7 @@ bool TraceObserver::mark(const Record& r, const DecodedValue& key, const std::st
     case Options::By::offset:
       return false;
     case Options::By::key:
-      out = r.key.data() ? clipped(key.decoded() ? key.text() : text(r.key), 256) : "null";
+      out = r.key.data() ? shortened_key(key.decoded() ? key.text() : text(r.key)) : "null";
       if (options_.keys.empty()) return r.key.data() != nullptr;
       // A long key is shown shortened, and may be copied from there.
       return wanted_keys_.matches_key(r.key, key) || std::ranges::count(options_.keys, out) > 0;
@@ -218,8 +228,10 @@ void TraceObserver::add_produced(const TopicRef& topic, const PartitionKey& key,
     if (choice_) choice_->add(seen_.written.back());
   }
   const Totals::Sent selected = totals_.end_produced(count);
-  if (const model::Write* const write = partitions_.write(topic, key.partition))
-    waiting_[*write] = {count, listed, {context_.first, context_.at, context_.whole}, selected, first};
+  const model::Write* const write = partitions_.write(topic, key.partition);
+  if (write == nullptr) return;
+  auto header = listed != none ? std::make_shared<const Batch>(first) : nullptr;
+  waiting_[*write] = {count, listed, {context_.first, context_.at, context_.whole}, selected, std::move(header)};
 }
 
 void TraceObserver::on_appended(const model::Appended& a) {
@@ -241,7 +253,7 @@ void TraceObserver::on_appended(const model::Appended& a) {
   listed.whole = w->sent.whole;
   listed.base = a.base_offset;
   listed.answered_ns = context_.at.time_ns;
-  const Batch& batch = w->batch;
+  const Batch& batch = *w->batch;
   listed.fate = model::fate_of({.error = a.error}, batch, a.base_offset);
   if (listed.fate == Fate::unknown)
     undecided_.push_back({w->listed, TransactionOutcomes::writer_in(a.partition.topic->ref(), a.partition.number,

@@ -68,7 +68,7 @@ class TraceObserver final : public Analyzer {
     std::uint32_t listed = none;  ///< index into TraceSeen::written
     model::Attempt sent;
     Totals::Sent selected;
-    Batch batch;  ///< The header of the first, without its bytes.
+    std::shared_ptr<const Batch> batch;  ///< If it is listed: the header of the first, without its bytes.
   };
   struct Connection {
     std::uint32_t actor = none, reader = none;

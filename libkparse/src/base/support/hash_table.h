@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>  // Debian 12's Abseil needs it for its assertions.
 #include <type_traits>
 #include <utility>
 

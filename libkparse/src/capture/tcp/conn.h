@@ -121,6 +121,8 @@ struct Direction {
     return *backlog;
   }
   [[nodiscard]] bool holding() const noexcept { return backlog && !backlog->held.empty(); }
+  [[nodiscard]] const Print& last_print() const noexcept { return prints[(print_at + recent - 1) % recent]; }
+  [[nodiscard]] std::int64_t last_packet_ns() const noexcept { return last_print().time_ns; }
   /// Its own packet begins at `from` and ends at `to`.
   void sent(std::uint64_t from, std::uint64_t to) noexcept {
     saw(to);
@@ -210,6 +212,8 @@ class Conn {
   Stamp first_;
   int syn_from_ = -1;
   bool stray_ = false;
+  bool was_early_[2] = {false, false};  // the direction's last new segment was acknowledged before its own time
+  bool was_ack_early_[2] = {false, false};  // its last new acknowledgement had an earlier time than the segment
   int stray_direction_ = 0;
   std::uint32_t stray_seq_ = 0, stray_ack_ = 0;
   std::uint32_t old_isn_[2] = {0, 0}, old_high_[2] = {0, 0};  // of the connection before this one
@@ -225,6 +229,10 @@ class Conn {
   std::uint32_t first_view_ = 0;
   std::uint32_t syn_ip_id_ = 0, syn_timestamp_ = 0;
   std::unique_ptr<Copies> copies_;
+  struct EarlyAck {
+    std::uint64_t position = 0;
+    std::int64_t time_ns = 0;
+  } early_acks_[2];  // the oldest acknowledgement of bytes that the direction has not shown yet
   struct {
     std::uint32_t isn = 0, cell = 0;  // cell 0: not filed
     Conn *next = nullptr, *previous = nullptr;

@@ -23,8 +23,7 @@ constexpr std::uint64_t packets_to_find_a_stack = 1'000;
 /// Whether the segment acknowledges data for which its sender must have sent an acknowledgement of its own.
 bool follows_missing_ack(const Direction& receiver, const Segment& segment, std::int64_t now_ns) noexcept {
   if (receiver.packets == 0 || !receiver.acked_known) return false;
-  const Direction::Print& newest =
-      receiver.prints[static_cast<std::uint8_t>(receiver.print_at - 1) % Direction::recent];
+  const Direction::Print& newest = receiver.last_print();
   const std::uint64_t acknowledged = receiver.position(segment.acknowledged);
   return acknowledged == receiver.own_high && newest.length != 0 && acknowledged > receiver.acked &&
          (now_ns - newest.time_ns > longest_ack_delay_ns || acknowledged - receiver.acked > most_unacknowledged);

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <deque>
 #include <memory>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -31,6 +32,13 @@ enum class CloseReason : std::uint8_t {
   capture_end,
 };
 
+/// What a handler loses if an open connection is evicted.
+enum class Interest : std::uint8_t {
+  none,  ///< It does not follow this connection.
+  some,
+  high,  ///< Evicted only after the others.
+};
+
 /// One direction of a connection. The Conn lives as long as its table, but may have become another connection's.
 struct Flow {
   Conn* conn = nullptr;
@@ -45,6 +53,10 @@ class StreamHandler {
   virtual ~StreamHandler() = default;
   /// Is on_segment wanted? Asked once, before the first packet.
   [[nodiscard]] virtual bool wants_segments() const noexcept { return false; }
+  /// A limit in place of TcpOptions::max_connections. Asked once, before the first packet.
+  [[nodiscard]] virtual std::optional<std::size_t> max_connections() const noexcept { return std::nullopt; }
+  /// Asked when the table is full. Two readings give connections the same numbers only if they evict the same ones.
+  [[nodiscard]] virtual Interest interest(const Conn&) const noexcept { return Interest::some; }
   /// Before the first packet. A handler that holds data back itself registers that with `waits`, which lives as long as
   /// the table.
   virtual void on_start(Waits& /*waits*/) {}
@@ -84,7 +96,7 @@ class StreamHandler {
 };
 
 struct TcpOptions {
-  std::size_t max_connections = 1u << 20;  ///< live ones; past it the one idle longest is closed
+  std::size_t max_connections = 1u << 20;  ///< live ones; see TcpTable::make_room
   /// Of them, those that have carried no data: past it the oldest of these is closed, so that a flood of SYNs costs little.
   std::size_t max_silent = 1u << 16;
   std::size_t max_closed = 1u << 15;       ///< remembered, so that stragglers open no conversation
@@ -109,6 +121,7 @@ class TcpTable final : Waits::Owner {
  public:
   explicit TcpTable(StreamHandler& handler, TcpOptions options = {})
       : handler_(handler), options_(options), tells_segments_(handler.wants_segments()) {
+    options_.max_connections = handler.max_connections().value_or(options_.max_connections);
     handler.on_start(waits_);
   }
   ~TcpTable() override;
@@ -160,6 +173,7 @@ class TcpTable final : Waits::Owner {
   static bool silent(const Reference&) noexcept;
   void evict(Conn&);
   void evict_silent();
+  void make_room();
   void touch(Conn&);
   void unlink(Conn&);
   void linger(Conn&);
@@ -191,8 +205,16 @@ class TcpTable final : Waits::Owner {
   void check_end(Conn&, int d);
   void hold(Conn&, int d, std::uint64_t at, Bytes, std::uint64_t wire, const Segment&);
   void retransmitted(Conn&, int d, std::uint64_t from, std::uint64_t to);
-  void check_clocks(const Direction&, std::uint64_t from, std::uint64_t to);
   static bool conflicts(const Direction&, const Segment&);
+
+  // tcp_clocks.cpp: acknowledgements that precede their segments
+  /// The bytes of direction `d` were acknowledged up to `position`.
+  void note_early_ack(Conn&, int d, std::uint64_t position) const;
+  /// For a capture in time order, where the acknowledgement comes first. Call it before the segment changes anything.
+  void check_segment_time(Conn&, int d, const Segment&);
+  /// For a capture in the order of the wire, where the acknowledgement follows with an earlier time.
+  void check_ack_time(Conn&, int d, const Segment&);
+  void count_lead(bool& was_early, std::int64_t ack_ns, std::int64_t segment_ns);
 
   // tcp_holes.cpp: waiting and giving up
   void drain(Conn&);
@@ -268,6 +290,7 @@ class TcpTable final : Waits::Owner {
   FilterSigns filter_signs_;
   std::array<Sent, 256> sent_{};  // of all connections
   std::uint8_t newest_sent_ = 0;
+  std::array<std::uint64_t, 3> longest_leads_ns_{};  // descending; the last counts, so that two outliers do not
 };
 
 }  // namespace kparse::capture

@@ -37,6 +37,8 @@ void TcpTable::drain(Conn& c) {
   for (const Direction& d : c.directions_) {
     if (d.backlog && (!d.backlog->held.empty() || d.backlog->first_mark < d.backlog->marks.size())) c.troubled_ = true;
   }
+  for (const int d : {0, 1})
+    if (c.was_early_[d] && c.directions_[d].acked > c.directions_[d].next) c.troubled_ = true;
 }
 
 bool TcpTable::ready(Conn& c, int d) {

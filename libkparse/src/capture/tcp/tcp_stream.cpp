@@ -30,7 +30,6 @@ void TcpTable::on_payload(Conn& c, int d, const Segment& s) {
     c.troubled_ = true;
     return;
   }
-  if (me.backlog && wire != 0) check_clocks(me, at, at + wire);
   if (wire == 0) {
     check_end(c, d);
     if (!me.ended) c.troubled_ = true;
@@ -105,15 +104,6 @@ void TcpTable::check_end(Conn& c, int d) {
   if (me.ended || !me.based || me.next != me.fin) return;
   me.ended = true;
   handler_.on_end(c, d, me.run.arrival != 0 ? me.run.stamp : now_);
-}
-
-void TcpTable::check_clocks(const Direction& me, std::uint64_t from, std::uint64_t to) {
-  constexpr std::int64_t least_lead_ns = 500'000;  // The processors of one host swap packets by less.
-  const Moment& ack = me.backlog->suspect;
-  const std::int64_t lead_ns = now_.time_ns - ack.stamp.time_ns;
-  if (to > me.acked || ack.arrival == 0 || lead_ns < least_lead_ns || sent_before(me, from, to)) return;
-  ++stats_.early_acks;
-  stats_.early_ack_ns += static_cast<std::uint64_t>(lead_ns);
 }
 
 /// Bytes [from, to) came again, or too late.

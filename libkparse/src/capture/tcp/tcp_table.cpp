@@ -124,8 +124,10 @@ inline void TcpTable::pass_on(Conn& c, int d, Direction& me, Direction& peer, co
     if (tells_segments_ && !c.closed_) tell(c, d, s, true);
     return;
   }
-  if (filter_signs_.wants_packets()) [[unlikely]]
+  if (filter_signs_.wants_packets()) [[unlikely]] {
     stats_.filtered = filter_signs_.add(*me, *peer, s, now_.time_ns);
+    check_ack_time(c, d, s);  // Two clocks show in the first packets too.
+  }
   if (!in_turn(c, *me, *peer, s)) [[unlikely]]
     return out_of_turn(&c, d, s);
   pass_on(c, d, *me, *peer, s);
@@ -189,6 +191,7 @@ void TcpTable::add(const Segment& s, const Stamp& stamp, Flow* guess) {
 
 /// What the segment does to its connection, which it may replace by a new one.
 inline void TcpTable::follow(Conn* c, int d, const Segment& s) {
+  check_segment_time(*c, d, s);
   bool strange = false;
   if (s.has(Segment::syn)) {
     Conn* now = on_syn(*c, d, s);
@@ -239,10 +242,8 @@ inline void TcpTable::follow(Conn* c, int d, const Segment& s) {
 }
 
 Conn& TcpTable::open(const ConnKey& key, const Segment& s, bool swapped) {
-  if (live_ >= options_.max_connections && oldest_ != nullptr) {
-    ++stats_.evicted;
-    evict(*oldest_);
-  } else if (silent_count_ >= options_.max_silent) {
+  if (live_ >= options_.max_connections) make_room();
+  if (silent_count_ >= options_.max_silent) {
     ++stats_.silent_evicted;
     evict_silent();
   }
@@ -282,6 +283,24 @@ bool TcpTable::silent(const Reference& r) noexcept {
 void TcpTable::evict(Conn& c) {
   close(c, CloseReason::evicted);
   forget(c);
+}
+
+/// Evicts the idlest connections, and those of high interest only if there are too few others. The most recently active
+/// ones are spared, because a new connection has yet to show its protocol. A sixteenth of the table is freed at once,
+/// so that the search costs a constant time for each new connection.
+void TcpTable::make_room() {
+  const std::size_t spared = live_ / 16;
+  const std::size_t kept = live_ - std::max<std::size_t>(spared, 1);
+  for (const bool evicts_any : {false, true}) {
+    Conn* next = oldest_;
+    for (std::size_t left = live_; left > spared && live_ > kept; --left) {
+      Conn& c = *std::exchange(next, next->newer_);
+      const Interest interest = handler_.interest(c);
+      if (interest == Interest::high && !evicts_any) continue;
+      if (interest != Interest::none) ++stats_.evicted;
+      evict(c);
+    }
+  }
 }
 
 /// There is one.

@@ -183,6 +183,7 @@ void TcpTable::on_ack(Conn& c, int d, const Segment& s) {
   if (x.known && x.distance(s.acknowledged) > far) return;
   const std::uint64_t at = x.known ? x.position(s.acknowledged) : Direction::first_position(s.acknowledged);
   x.saw(at);
+  note_early_ack(c, 1 - d, at);
   if (!x.acked_known) {
     x.acked_known = true;
     x.acked = x.acked_before = at;

@@ -29,10 +29,6 @@ void each_waiting(const Direction& d, const auto& visit) {
     for (const Backlog::Mark& mark : std::span(d.backlog->marks).subspan(d.backlog->first_mark)) visit(mark.when, 0);
 }
 
-std::int64_t last_packet_ns(const Direction& d) noexcept {
-  return d.prints[(d.print_at + Direction::recent - 1) % Direction::recent].time_ns;
-}
-
 }  // namespace
 
 void TcpTable::advance(std::int64_t time_ns) {
@@ -40,7 +36,7 @@ void TcpTable::advance(std::int64_t time_ns) {
   now_.time_ns = time_ns;
   expire_stalled();
   const auto idle = [this](const Conn& c) {
-    const std::int64_t last_ns = std::max(last_packet_ns(c.directions_[0]), last_packet_ns(c.directions_[1]));
+    const std::int64_t last_ns = std::max(c.directions_[0].last_packet_ns(), c.directions_[1].last_packet_ns());
     return elapsed_ns(last_ns, now_.time_ns) >= options_.idle_timeout_ns;
   };
   while (options_.idle_timeout_ns > 0 && oldest_ != nullptr && idle(*oldest_)) evict(*oldest_);

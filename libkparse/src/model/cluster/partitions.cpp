@@ -57,7 +57,8 @@ const Partition* Partitions::of(const TopicRef& topic, std::int32_t number) { re
     added->topic = &topic;
     added->number = number;
     found = partitions.emplace(number, added).first;
-    if (added->index > recent_.size() / 2) recent_.resize(2 * recent_.size());
+    constexpr std::size_t most_recent = 32'768;
+    if (added->index > recent_.size() / 2 && recent_.size() < most_recent) recent_.resize(2 * recent_.size());
   }
   return found->second;
 }

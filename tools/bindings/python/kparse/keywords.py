@@ -137,7 +137,7 @@ class DecodeOptions(_ValueOptions, total=False):
     header_set: bool | None
     """The bytes are the headers of one record, from their count on."""
     payload: str | None
-    """The bytes are the content of a field, such as consumer-assignment. Nothing in it is redacted."""
+    """The bytes are the content of a field, such as consumer-assignment."""
     api_key: _Number | None
     """With --payload coordinator-value: the record type in its key."""
     unknown_tags: bool | None

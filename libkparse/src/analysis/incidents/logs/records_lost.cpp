@@ -14,7 +14,7 @@ struct Truncation {
   Peak old_end;
   std::int64_t new_offset = -1, lost_records = 0;
   bool acknowledged = false;  ///< Produce responses show it, and not the high watermark.
-  enum Caveat : std::uint64_t { none, leader_acks_only, cluster_unknown, no_election } caveat = none;
+  enum Caveat : std::uint64_t { none, leader_acks_only, cluster_unknown, no_election, no_topic_id } caveat = none;
   Names clients;
   void map(auto as) {
     as.maximum(old_end).newest(new_offset).sum(lost_records).counter(caveat).names(clients);
@@ -75,6 +75,11 @@ class Watcher final : public Tracker {
     // A replaced leader that does not know it yet still acknowledges writes with acks=1.
     const bool was_replaced =
         write && cut->other_server && election != nullptr && election->moved_ns > cut->from.at.time_ns - same_election;
+    // A new topic may have another leader and a higher epoch too. With ids, the model makes it another Topic.
+    // But the responses since may all lack the id, so a log that begins almost anew is left to lint.
+    const bool begins_anew = cut->to.offset < cut->from.offset / 2;
+    if (partition.topic->id_ns > cut->from.at.time_ns || partition.leader_epoch <= 0 || begins_anew)
+      e.caveat = Truncation::no_topic_id;
     if (elected_ns < cut->from.at.time_ns && !was_replaced) e.caveat = Truncation::no_election;
     if (!cut->one_cluster) e.caveat = Truncation::cluster_unknown;
     e.new_offset = cut->to.offset;
@@ -87,19 +92,21 @@ class Watcher final : public Tracker {
   model::Slot<model::Partition, Election> elections_{model_};
 };
 
-void list(Facts& facts, Lines& lines) {
-  const auto is_proven = [&](const Row<Truncation>& row) {
-    return row.caveat <= Truncation::leader_acks_only &&
+using Listed = std::set<std::pair<std::string, std::int32_t>>;
+
+/// Without `same_topic`, the offsets may be those of a recreated topic, so the line is no incident.
+void list_truncations(Facts& facts, Lines& lines, bool same_topic, Listed& listed) {
+  const auto is_wanted = [&](const Row<Truncation>& row) {
+    return (same_topic ? row.caveat <= Truncation::leader_acks_only : row.caveat == Truncation::no_topic_id) &&
            facts.captured_around(row.first.time_ns).contains(row.old_end.at.time_ns);
   };
-  std::set<std::pair<std::string, std::int32_t>> listed;
-  for (const auto& rows : bursts_by(facts.rows(truncated, is_proven), same_election, by_time)) {
+  for (const auto& rows : bursts_by(facts.rows(truncated, is_wanted), same_election, by_time)) {
     const auto& worst = largest(rows, &Truncation::lost_records);
     const Participants who(facts, rows);
-    listed.insert(who.partitions.begin(), who.partitions.end());
+    if (same_topic) listed.insert(who.partitions.begin(), who.partitions.end());
     Line& line =
-        lines.add(who, true,
-                  fmt::format("The log of {} continued at offset {}, after {} up to {}.{}",
+        lines.add(who, same_topic,
+                  fmt::format("Responses for {} continued at offset {}, after {} up to {}.{}",
                               partition_text(facts, *worst.subject), worst.new_offset,
                               worst.acknowledged ? "writes had been acknowledged" : "consumers had been shown offsets",
                               worst.old_end.amount, other_partitions_text(who)),
@@ -107,6 +114,12 @@ void list(Facts& facts, Lines& lines) {
     line.evidence.push_back({worst.old_end.at, "The response with the higher offset."});
     line.parties.shared = true;
   }
+}
+
+void list(Facts& facts, Lines& lines) {
+  Listed listed;
+  list_truncations(facts, lines, true, listed);
+  list_truncations(facts, lines, false, listed);
   for (const Finding* loss : facts.errors_of("KP-RECORDS-LOST"))
     if (listed.emplace(loss->topic, loss->partition).second)
       lines.add(Participants(facts, *loss), true, loss->message, "The response that shows it.").parties.shared = true;
@@ -118,12 +131,13 @@ void list(Facts& facts, Lines& lines) {
 
 Definition define() {
   return {
-      "After a change of leader, a partition's log continues below offsets that were acknowledged or shown to "
+      "After a change of leader, a partition's offsets continue below those that were acknowledged or shown to "
       "consumers, or the lint rule KP-RECORDS-LOST proves another loss. Or a consumer continues at a higher "
       "offset after OFFSET_OUT_OF_RANGE. Or its group has offsets for all but the highest partitions of a "
       "topic, and it begins one of those after the start of the log. Losses of logs that are at most 30 s apart are "
       "one line, and so are the jumps of one client and one way within 60 s.",
-      "Always."};
+      "Always, except for lower offsets that may be a new topic's: its id was not seen before them, or they are "
+      "below half of the old end and lint has no proof."};
 }
 
 }  // namespace
@@ -131,11 +145,12 @@ Definition define() {
 const TrackerType tracker{start<Watcher>, Scope::cluster, {truncated.name}};
 const Kind kind{
     "records-lost",
-    Basis::statement,
+    Basis::order,
     list,
     define,
     {{{"A replica that lacked the records became leader.",
        "The log goes back. Check acks, min.insync.replicas and unclean.leader.election.enable."},
+      {"The topic was deleted and created again.", "It has a new id. Lint reports only a notice."},
       {"Retention deleted the records before they were read.",
        "The consumer gets OFFSET_OUT_OF_RANGE. Compare retention with its lag and with the records' timestamps."},
       {"Partitions were added while the consumer used auto.offset.reset=latest.",

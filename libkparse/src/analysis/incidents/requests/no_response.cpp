@@ -10,12 +10,13 @@ void list(Facts& facts, Lines& lines) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
     const auto& longest = largest(rows, &waits::Waits::longest_ns);
-    Line& line =
-        lines.add(who, true,
-                  fmt::format("{} ({}) of {} to {} had no response for {}{}. {}", plural(all.requests, "request"),
-                              apis_text(distinct(rows, &Subject::name)), who.clients_text(), who.servers_text(),
-                              all.requests > 1 ? "up to " : "", time_text(all.longest_ns), waits::others_text(rows)),
-                  "The first of these requests.");
+    Line& line = lines.add(
+        who, true,
+        fmt::format("{} ({}) of {} to {} had no response for {}{} at the head of {}. {}",
+                    plural(all.requests, "request"), apis_text(distinct(rows, &Subject::name)), who.clients_text(),
+                    who.servers_text(), all.requests > 1 ? "up to " : "", time_text(all.longest_ns),
+                    all.requests > 1 ? "their connections" : "its connection", waits::others_text(rows)),
+        "The first of these requests.");
     if (longest.longest_ns.at != who.first)
       line.evidence.push_back({longest.longest_ns.at, fmt::format("This {} waited longest.", longest.subject->name)});
   }

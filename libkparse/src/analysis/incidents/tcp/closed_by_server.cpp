@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/incidents/lines.h"
-#include "analysis/pipeline/not_seen.h"
 #include "model/cluster/brokers.h"
 #include "model/network/proxy_notes.h"
 #include "model/network/tls_handshake.h"
@@ -69,7 +68,6 @@ class Watcher final : public Tracker {
 };
 
 void list(Facts& facts, Lines& lines) {
-  if (clock_difference_ns(facts.summary().run.tcp) > 0) return;  // The order of two closes is not known.
   const auto key = [](const AnyRow& row) { return std::pair(row.subject->server, row.subject->number); };
   const auto repeats = [](const Row<Closes>* row) {
     return row->connections >= failing_connections && length_ns(*row) >= failing_time;
