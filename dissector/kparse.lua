@@ -1687,6 +1687,7 @@ local CERTAIN, LIKELY, CONNECT_CONFIG, CONNECT_SESSION = 1, 2, 3, 4
 credentials.CERTAIN, credentials.LIKELY = CERTAIN, LIKELY
 
 local NAME_END, URL_END, TOKEN_END = "^[A-Za-z0-9._-]*()", '^[^\0- "<>\\]*()', "^[A-Za-z0-9._~+/=-]*()"
+local URL_SIGNS = { "://", [[:\/\/]], [[:\\/\\/]], [[:\\\/\\\/]] }
 local LONGEST_PORT = 5
 local SPACE, QUOTE, APOSTROPHE, COLON, BACKSLASH = byte(" \"':\\", 1, 5)
 local IS_NAME_BYTE, BASE64_VALUES = {}, {}
@@ -1709,10 +1710,14 @@ local function after_each(text, sign, search, found)
   end
 end
 
--- JSON encoders may write "/" as "\/", and any character as "\uXXXX".
+-- JSON encoders may write "/" as "\/", and any character as "\uXXXX". JSON inside a JSON string has more backslashes.
 local function leading_url(text)
   local stop = match(text, URL_END)
-  while find(text, "^\\[/u]", stop) and not find(text, "^\\u0022", stop) do stop = match(text, URL_END, stop + 1) end
+  local escaped = match(text, "^\\+()", stop)
+  while escaped and find(text, "^[/u]", escaped) and not find(text, "^u0022", escaped) do
+    stop = match(text, URL_END, escaped)
+    escaped = match(text, "^\\+()", stop)
+  end
   return sub(text, 1, stop - 1)
 end
 
@@ -1723,8 +1728,9 @@ local function next_separator(url, from, separators)
   local at = find(url, pattern, from)
   while at do
     if byte(url, at) ~= BACKSLASH then return at, at + 1 end
-    if find(url, "^\\u0026", at) then return at, at + 6 end
-    at = find(url, pattern, at + 1)
+    local escaped = match(url, "^\\+()", at)
+    if find(url, "^u0026", escaped) then return at, escaped + 5 end
+    at = find(url, pattern, escaped)
   end
   return math.max(from, #url + 1)
 end
@@ -1739,7 +1745,8 @@ end
 
 local function is_port(url, at)
   local after = match(url, "^[0-9]+()", at)
-  return after and after - at <= LONGEST_PORT and (find(url, "^[]/?,;|')]", after) or find(url, "^[\\#]/", after))
+  if not after or after - at > LONGEST_PORT then return false end
+  return find(url, "^[]?,;|')]", after) or find(url, "^\\*/", after) or find(url, "^#/", after)
 end
 
 -- People do not escape "/" or "@" in a password. So it reaches to the last "@" before the path, unless it is a port.
@@ -1751,14 +1758,12 @@ local function search_url_password(url, found)
   report(url, start, match(sub(url, 1, find(url, "[/?]", at) or -1), "^.*()@") - 1, found)
 end
 
-local function search_url(rest, found)
-  local url = leading_url(rest)
-  search_url_password(url, found)
-  -- JDBC also separates parameters with semicolons, and Db2 puts a colon before the first.
+-- JDBC also separates parameters with semicolons, and Db2 puts a colon before the first. `rest` begins with `url`.
+local function search_url_parameters(url, rest, found)
   local _, at = next_separator(url, 1, "?#&;:")
   while at do
     local equals = match(url, NAME_END, at)
-    local start = match(url, "^=()", equals) or match(url, "^\\u003[dD]()", equals)
+    local start = match(url, "^=()", equals) or match(url, "^\\+u003[dD]()", equals)
     local name = start and sub(url, at, equals - 1)
     if name and (names.is_credential(name) or names.is_signature(name)) then
       at = next_separator(url, after_braces(rest, start), "&;")
@@ -1768,9 +1773,17 @@ local function search_url(rest, found)
   end
 end
 
--- Oracle's JDBC drivers take "USER/PASSWORD@DATABASE".
-local function search_oracle_login(rest, found)
+local function search_url(rest, found)
   local url = leading_url(rest)
+  search_url_password(url, found)
+  search_url_parameters(url, rest, found)
+end
+
+-- These may lack "://". Oracle's drivers take "USER/PASSWORD@DATABASE".
+local function search_jdbc_url(rest, found)
+  local url = leading_url(rest)
+  if not find(url, "://", 1, true) then search_url_parameters(url, rest, found) end
+  if not find(url, "^[Oo][Rr][Aa][Cc][Ll][Ee]:") then return end
   local from, at = match(url, "^[^/@]*/()[^@]*()@")
   if from then report(url, from, at - 1, found) end
 end
@@ -1888,9 +1901,8 @@ end
 
 -- The credentials are not sorted, and may overlap.
 function credentials.search(text, forms, found)
-  after_each(text, "://", search_url, found)
-  after_each(text, ":\\/\\/", search_url, found)
-  after_each(text, "jdbc:oracle:", search_oracle_login, found)
+  for _, sign in ipairs(URL_SIGNS) do after_each(text, sign, search_url, found) end
+  after_each(text, "jdbc:", search_jdbc_url, found)
   after_each(text, "-----BEGIN ", search_pem_block, found)
   if forms == CERTAIN then return end
   search_web_tokens(text, found)
@@ -1910,6 +1922,10 @@ local function ranges_in(text, forms)
     ranges[#ranges + 1] = { from, to }
   end)
   return ranges
+end
+
+function credentials.holds_certain_form(text)
+  return ranges_in(text, CERTAIN) ~= nil
 end
 
 -- Without "=", ":", " " or the "J" of a JWT, a text has none of the forms. That holds for most ids and numbers.
@@ -1960,6 +1976,9 @@ function credentials.may_be_in(data)
   for _, start in ipairs({ "bearer ", "basic ", "session-key" }) do
     if find(lower, start, 1, true) then return true end
   end
+  -- The "@" that would show it to be a password may have been cut off.
+  local password = match(data, '://[^\0- "/:]*:([^\0- "/]*)$')
+  if password and find(password, "[^0-9]") then return true end
   return find(data, "eyJ", 1, true) ~= nil or names.occur_in(lower) or holds_likely_form(data)
 end
 
@@ -2073,8 +2092,8 @@ function modules.directions()
 -- The directions of TCP connections, as their own headers tell them apart.
 --
 -- A direction has its `runs`, the opposite direction `back`, and the position after its `syn`. It counts its `packets`,
--- and the segments that were `unread`. Other packets show that the bytes before `sent` were sent.
--- It has the `side` of a Kafka connection once that is known.
+-- and the segments that were `unread`. Other packets show that the bytes before `sent` were sent, and
+-- that those before `acked` were received. It has the `side` of a Kafka connection once that is known.
 local connections = require("connections")
 local runs = require("runs")
 local directions = {}
@@ -2117,8 +2136,8 @@ end
 local function new_direction(pair, addresses)
   known[pair] = known[pair] or {}
   detach(known[pair][addresses])
-  known[pair][addresses] = { runs = runs.new(), packets = 0, unread = 0, sent = -math.huge, back = false,
-    syn = false, side = false }
+  known[pair][addresses] = { runs = runs.new(), packets = 0, unread = 0, sent = -math.huge, acked = -math.huge,
+    back = false, syn = false, side = false }
   return known[pair][addresses]
 end
 
@@ -3672,7 +3691,7 @@ function header_statistics.count_record(message, batch, record)
   end
   for name in pairs(names) do
     local topic = increase(increase(all, name, 1), topics.label(message), 1)
-    increase(topic, message.is_request and "produced" or "fetched", 1)
+    increase(topic, message.is_request and "produced" or message.exchange.by_follower and "replicated" or "fetched", 1)
   end
 end
 
@@ -5226,7 +5245,8 @@ end
 -- `side` is the member of the exchange that has the kept message: "produced" or "fetched".
 local function add(side, exchange, packet, rel_ts, abs_ts, position, topic, partition, header, first, last, offsets)
   exchange[side] = exchange[side]
-    or { packet = packet, rel_ts = rel_ts, abs_ts = abs_ts, client_id = exchange.client_id, batches = {} }
+    or { packet = packet, rel_ts = rel_ts, abs_ts = abs_ts, client_id = exchange.client_id, exchange = exchange,
+      batches = {} }
   local kept = { message = exchange[side], topic = topic, partition = partition, header = header, first = first,
     last = last, state = side == "produced" and "unconfirmed" or "fetched" }
   kept.message.batches[position], changed[#changed + 1] = kept, kept
@@ -5453,6 +5473,20 @@ local function index(kept)
   end
 end
 
+local function server_of(kept)
+  local step = kept.message.exchange.step
+  return step and step.connection and step.connection.server
+end
+
+-- Two clusters may use the same topic and offsets. Only one broker's address, or a timestamp, shows that there is one.
+local function has_same_server(a, b)
+  return server_of(a) and server_of(a) == server_of(b)
+end
+
+local function has_timestamp(kept)
+  return kept.header:byte(17) > 0 and kept.header:byte(is_old(kept) and 19 or 36) < 128
+end
+
 local function append(found, other)
   local from = found.from
   if (from.message.packet < other.message.packet) ~= is_produced(from) then return end
@@ -5498,7 +5532,8 @@ local function link_by_crc(found, content, last, other_last)
     local are_ids = topics.is_id(kept.topic) and topics.is_id(other.topic)
     local is_name_and_id = not are_ids and topics.is_id(other_topic) ~= topics.is_id(topic)
     if is_name_and_id and is_unambiguous == nil then is_unambiguous = has_one_name_and_id(content, last) end
-    if other_topic == topic or (is_name_and_id and is_unambiguous) then append(found, other) end
+    local is_same_topic = other_topic == topic or (is_name_and_id and is_unambiguous)
+    if is_same_topic and (has_timestamp(kept) or has_same_server(kept, other)) then append(found, other) end
   end
   if #list > MOST_CANDIDATES then found.is_partial = true end
 end
@@ -5523,10 +5558,16 @@ local function may_be_equal(a, b)
   return a == b or a < 0 or b < 0
 end
 
--- Compares what survives when a broker recompresses a batch. That tells apart two clusters that use the same offsets.
+local function is_equal(a, b)
+  return a == b and a >= 0
+end
+
+-- Compares what survives when a broker recompresses or converts a batch.
 local function has_same_origin(a, b, is_same_range)
   if not may_be_equal(append_time_of(a), append_time_of(b)) then return false end
-  if is_old(a) or is_old(b) then return true end
+  local is_same_cluster = has_same_server(a, b) or is_equal(append_time_of(a), append_time_of(b))
+  if is_old(a) or is_old(b) then return is_same_cluster end
+  if not (is_same_cluster or is_equal(timestamp_of(a), timestamp_of(b))) then return false end
   local is_same_producer = a.header:sub(44, 51) == b.header:sub(44, 51) and a.header:sub(54, 57) == b.header:sub(54, 57)
   return is_same_range and is_same_producer and may_be_equal(timestamp_of(a), timestamp_of(b))
 end
@@ -5946,8 +5987,6 @@ local is_ready = false
 local accepted_data, accepted_packet
 -- What call_as_kparse() has proto do.
 local task, own_dissector
--- Whether the heuristic has found no Kafka in this packet.
-local was_declined
 
 -- A protocol has only one dissector in Lua.
 local learned_proto = Proto.new("kparse_port", "Kafka (kparse) on a detected port")
@@ -5994,8 +6033,7 @@ local function recognise(tvb, pinfo, is_tls)
   local packet = connections.has_any and connections.has_used_port(pinfo) and connections.packet_of(pinfo)
   local is_known = packet and tvb:len() > 0 and connections.is_known(packet)
   local sender = not is_known and boundaries.sender_of(tvb)
-  was_declined = not (is_known or sender)
-  if was_declined then return nil end
+  if not (is_known or sender) then return nil end
   packet = packet or connections.packet_of(pinfo)
   if not is_known and packet.visited and not stream.was_dissected(packet.number) then return nil end
   local data = tvb:raw()
@@ -6039,8 +6077,7 @@ local function call_as_kparse(frame, pinfo, root, run)
 end
 
 function losses_proto.dissector(frame, pinfo, root)
-  if is_ready then postdissector.run(frame, pinfo, root, was_declined) end
-  was_declined = false
+  if is_ready then postdissector.run(frame, pinfo, root) end
   return 0
 end
 
@@ -6738,6 +6775,11 @@ function pairing.is_awaited(connection, id)
   return index_of(connection, id) or connection.passed[id]
 end
 
+-- Whether a response with this id would leave an earlier request without one.
+function pairing.skips_request(connection, id)
+  return (index_of(connection, id) or 1) > 1
+end
+
 -- Returns the request that a response with this id would get, if the id does not prove that it is the right one. The
 -- true request may be missing, and have the same id. That is likely if ids repeat, and for the first response.
 function pairing.doubtful_request(connection, id)
@@ -6913,7 +6955,7 @@ local TCP_PORTS = 2
 -- How many packets of a direction are examined for Kafka. Without a SYN, the first ones may lie within a large message.
 local FIRST_PACKETS, FIRST_PACKETS_WITHOUT_SYN = 16, 128
 -- Both are by pair of ports. A pair with a message or a warning is `needed`, and is never ignored. An ignored
--- pair is `true`, or WATCHED while a message may still begin in a segment that the heuristic does not get.
+-- pair is `true`, or WATCHED while a message may still begin in a segment that the heuristic does not get by itself.
 local WATCHED = {}
 local ignored, needed = {}, {}
 local proto, call_as_kparse, last_number
@@ -6990,11 +7032,10 @@ local function may_begin_message(frame, from, to)
   return payload and boundaries.sender_of(payload)
 end
 
--- `was_declined` says that the heuristic has seen this packet.
-function postdissector.run(frame, pinfo, root, was_declined)
+function postdissector.run(frame, pinfo, root)
   local outcome, from, to = stream.outcome, pinfo.src_port, pinfo.dst_port
   local state = not outcome and ignored[from * 65536 + to]
-  if state and (state ~= WATCHED or was_declined or not may_begin_message(frame, from, to)) then return end
+  if state and (state ~= WATCHED or not may_begin_message(frame, from, to)) then return end
   local packet = connections.packet_of(pinfo, from, to)
   stream.outcome = nil
   if packet.visited then
@@ -7062,8 +7103,9 @@ function reassembly.is_replaced(gap)
 end
 
 -- A segment has shown that the bytes of a direction before this sequence number were sent.
-local function note_sent(segment, direction, seq)
+local function note_sent(segment, direction, seq, is_ack)
   local position, last = directions.position(direction, seq)
+  if is_ack and position and position > direction.acked then direction.acked = position end
   if not (last and position and position > last.next + 1) then return end -- A FIN counts as a byte.
   direction.sent = math.max(position, direction.sent)
   if direction.has_messages then direction.side.uses_chunks = true end
@@ -7129,6 +7171,11 @@ local function lacks_requests(direction)
   return not direction.side.is_client and (direction.back.runs[2] or direction.back.last_gap)
 end
 
+-- Until the receiver acknowledges the gap before a run, it may be unable to read the run, which then has no times.
+local function may_be_blocked(direction, run)
+  return run.gap ~= nil and run.start > direction.acked
+end
+
 local function decoder(frame, packet, root, direction, is_late, is_earlier)
   return function(run, data, missing, at, earlier_from)
     local side, outcome = direction.side, stream.new_outcome()
@@ -7136,7 +7183,8 @@ local function decoder(frame, packet, root, direction, is_late, is_earlier)
     if data == "" then chunk.data = data end
     side.in_step, side.found, side.lacks_requests = run.in_step, nil, lacks_requests(direction)
     dissect_chunk(frame, chunk, packet, root, { side = side, outcome = outcome, shown = direction.runs.shown,
-      is_late = is_late, follows_gap = run.head and run.gap, earlier_from = is_earlier and 0 or earlier_from })
+      is_late = is_late, follows_gap = run.head and run.gap,
+      earlier_from = (is_earlier or may_be_blocked(direction, run)) and 0 or earlier_from })
     side.lacks_requests = nil
     if #outcome > 0 then keep_chunk(packet, chunk) end
     return outcome
@@ -7154,6 +7202,7 @@ local function decode(frame, packet, root, segment, added)
   add_gap(segment, direction, gap)
   local last = list[#list]
   local is_awaiting = math.max(last.resumes or 0, direction.sent - 1) > last.next or list[2] and last.head
+    or may_be_blocked(direction, last)
   side.in_step = last.in_step
   local is_unreliable = tcp_passes_duplicates or tcp_reorders and direction.has_gaps
   side.uses_chunks = is_awaiting or is_unreliable or direction.tcp_from ~= last.next - last.size
@@ -7173,7 +7222,9 @@ end
 -- again, and the rest is withdrawn. TCP may pass other bytes on later passes, so the messages become chunks.
 local function reconcile(packet, segment, outcome)
   local list, from = segment.direction.runs, segment.position + segment.size - outcome.size
+  local is_blocked = #list > 0 and from > math.max(list[#list].next, segment.direction.acked)
   for _, entry in ipairs(outcome) do
+    if is_blocked then entry.step.has_end = false end
     local is_duplicate = runs.has(list, from + entry.offset, entry.stop - entry.at)
     entry.step.is_withdrawn = entry.step.is_withdrawn or entry.step.skip or is_duplicate
     if not is_duplicate then runs.note_shown(list, entry) end
@@ -7281,7 +7332,7 @@ function reassembly.add(frame, packet, root, segment, outcome)
     direction.syn = position
     add_gap(segment, direction, runs.begin(direction.runs, position))
   end
-  if segment.ack then note_sent(segment, direction.back, segment.ack) end
+  if segment.ack then note_sent(segment, direction.back, segment.ack, true) end
   if segment.size == 0 and not direction.has_gaps then return true end
   local earlier = direction.unread > 0 and take_unread(direction)
   if segment.size > 0 and direction.has_messages then
@@ -7478,7 +7529,7 @@ local function add_row(message, batch, record, tree)
 end
 
 local function add_object(message, batch, record, tree)
-  local key = content(batch.data, record.key_at, record.key_size)
+  local key = secrets.shown_key(batch, record)
   hidden(tree, fields.record_json, batch.tvb, record.start, 0, record_json.of(message, batch, record, {
     offset = linked_batches.log_offset(message, batch, record), fate = fate_of(message, batch, record),
     timestamp = timestamp_of(message, batch, record), control = batches.control_type(batch, key), key = key,
@@ -7493,25 +7544,28 @@ local function add_content_row(row, label, field, twin, tvb, at, size, data)
   return item and items.visible and item:set_text(label .. ": " .. bytes.label(data, 200)) or item
 end
 
-local function add_key(batch, record, row, tree)
+-- Lua can give a field other bytes only in a tab of their own, and the GUI is slow with many tabs. Returns nil if there
+-- are too many.
+local function tvb_of_masked(message, label, data)
+  message.masked_values = (message.masked_values or 0) + 1
+  if message.masked_values > MOST_MASKED_TABS and not items.is_filtered() then return nil end
+  return ByteArray.new(data, true):tvb(label .. " without credentials")
+end
+
+local function add_key(message, batch, record, row, tree)
   local tvb, at, size = batch.tvb, record.key_at, math.max(record.key_size, 0)
-  local key = content(batch.data, at, record.key_size)
+  local key, is_masked = secrets.shown_key(batch, record)
+  if is_masked then size = 0 end
   if key and wants.key_row then add_content_row(row, "Key", fields.key, fields.list_key, tvb, at, size, key) end
+  local own_tvb = is_masked and tvb_of_masked(message, "Key", key)
+  if own_tvb then tvb, at, size = own_tvb, 0, #key end
   hidden(tree, legacy.message_key, tvb, at, size)
-  items.content(row, KEY, tvb, at, key)
+  items.content(row, KEY, tvb, at, key, is_masked and not own_tvb)
   local control = batches.control_type(batch, key)
   if control then generated(row, fields.record_control, tvb, at, size, control) end
   if items.visible and (control or key) then
     items.append_label(row, control and " · control " .. control or " · key " .. bytes.summary(key, 40))
   end
-end
-
--- Lua can give a field other bytes only in a tab of their own, and the GUI is slow with many tabs. Returns nil if there
--- are too many.
-local function tvb_of_masked(message, value)
-  message.masked_values = (message.masked_values or 0) + 1
-  if message.masked_values > MOST_MASKED_TABS and not items.is_filtered() then return nil end
-  return ByteArray.new(value, true):tvb("Value without credentials")
 end
 
 -- Returns the value as it is shown.
@@ -7526,7 +7580,7 @@ local function add_value(message, batch, record, row)
     items.set_text(hidden(row, fields.record_value, tvb, at, 0), "Value: ", value)
     return value
   end
-  local own_tvb = masked and tvb_of_masked(message, masked)
+  local own_tvb = masked and tvb_of_masked(message, "Value", masked)
   if own_tvb then tvb, at, size = own_tvb, 0, #masked end
   hidden(row, legacy.message_value, tvb, at, size)
   local hidden_item = items.content(row, VALUE, tvb, at, value, masked and not own_tvb)
@@ -7558,7 +7612,7 @@ local function add_record(message, batch, record, tree)
     at = at or record.key_at - (batch.magic < 2 and 4 or 0)
     add_length(row, fields.record_keyLength, tvb, at, record.key_at - at, record.key_size)
   end
-  if wants.key then add_key(batch, record, row, tree) end
+  if wants.key then add_key(message, batch, record, row, tree) end
   if record.parts < records.VALUE then return end
   if wants.lengths then
     at = record.key_at + math.max(record.key_size, 0)
@@ -8467,10 +8521,10 @@ function modules.secrets()
 -- Applies the rules of credentials.lua to records. With the preference show_secrets, nothing here finds or hides any.
 local bytes = require("bytes")
 local credentials = require("credentials")
-local masked_value = require("value_credentials")
 local records = require("records")
 local schema = require("schema")
 local settings = require("settings")
+local value_credentials = require("value_credentials")
 local REDACTED = credentials.REDACTED
 local secrets = { METADATA_TOPIC = "__cluster_metadata", METADATA_ID = ("\0"):rep(15) .. "\1" }
 
@@ -8501,7 +8555,14 @@ end
 -- Returns the record's `value` with "*" in place of its credentials, or nil if it has none.
 function secrets.masked_value(batch, record, value)
   if not value or batch.is_clean or settings.show_secrets then return nil end
-  return masked_value(records.content(batch.data, record.key_at, record.key_size), value)
+  return value_credentials.masked_value(records.content(batch.data, record.key_at, record.key_size), value)
+end
+
+-- Returns the record's key as it may be shown, or nil for null, and whether it differs from the captured one.
+function secrets.shown_key(batch, record)
+  local key = records.content(batch.data, record.key_at, record.key_size)
+  local masked = key and not (batch.is_clean or settings.show_secrets) and value_credentials.masked_key(key)
+  return masked or key, masked and true or false
 end
 
 -- Returns the record's value as it may be shown, or nil for null.
@@ -8524,10 +8585,17 @@ function secrets.shown_headers(batch, record)
 end
 
 function secrets.has_credential(batch, record)
+  if select(2, secrets.shown_key(batch, record)) then return true end
   for name, value in records.headers(record, batch.data) do
     if secrets.is_secret_header(batch, name, value) then return true end
   end
   return secrets.masked_value(batch, record, records.content(batch.data, record.value_at, record.value_size)) ~= nil
+end
+
+-- Whether the bytes are a group member's metadata or assignment with a credential, as in the URL of a Connect worker.
+function secrets.is_secret_member_data(row, data, at, stop)
+  if settings.show_secrets or not (row.mark == "metadata" or row.mark == "assignment") then return false end
+  return credentials.holds_certain_form(data:sub(at + 1, stop))
 end
 
 -- For the bytes from `at` to `stop`, which cannot be split into fields.
@@ -9185,11 +9253,14 @@ local function note_id(side, data, at)
   side.highest_id = math.max(side.highest_id or -math.huge, id < guesses.SASL_IDS and id or -1)
 end
 
--- TCP passes some retransmissions, and does not tell Lua so. Returns whether `data` cannot be one.
+-- TCP passes some retransmissions, and does not tell Lua so. Returns whether `data` cannot be one. A response that
+-- skips a request may be behind a gap, which decides whether it has a response time, so that is doubtful too.
 local function begins_new_message(side, data)
   local connection, highest, stop = side.connection, side.highest_id, id_end(side.is_client)
+  local id = #data >= stop and bytes.int32(data, stop - 4)
+  if id and not side.is_client and pairing.skips_request(connection, id) then return false end
   if not highest then return true end
-  local id = side.in_step and #data >= stop and bytes.int32(data, stop - 4)
+  id = side.in_step and id
   if not id or id <= highest or id > highest + guesses.LARGEST_ID_STEP then return false end
   if side.is_client then return boundaries.is_request(data, 0, true, connection.client_id) end
   return boundaries.is_response(data, 0, connection, true, not connection.first_request)
@@ -9606,7 +9677,6 @@ local bytes = require("bytes")
 local fate = require("fate")
 local items = require("items")
 local linked_batches = require("linked_batches")
-local records = require("records")
 local secrets = require("secrets")
 local selection = require("selection")
 local statistics = require("statistics")
@@ -9684,7 +9754,7 @@ end
 local function write_record(total, record)
   local batch = record.batch
   local title = "    " .. without_controls(record.place) .. "@" .. (record.offset and tostring(record.offset) or "?")
-  local key = records.content(batch.data, record.key_at, record.key_size)
+  local key = secrets.shown_key(batch, record)
   if batch.control then return write(total, title .. " " .. batches.control_type(batch, key)) end
   write(total, title .. (record.remark and " [" .. record.remark .. "]" or "") .. (batch.cut and " [unverified]" or ""))
   write_part(total, "key", key)
@@ -10065,7 +10135,7 @@ end
 end
 
 function modules.value_credentials()
--- Finds the credentials in a record's value, as value_credentials.cpp of libkparse does. Positions count from 1 here.
+-- Finds the credentials in a record's key or value, as value_credentials.cpp of libkparse does. Positions count from 1.
 local bytes = require("bytes")
 local credentials = require("credentials")
 local json_members = require("json_members")
@@ -10073,6 +10143,7 @@ local byte, find, sub = string.byte, string.find, string.sub
 
 -- By their first byte, the sizes of the prefixes of Confluent's ids, Apicurio's ids, Confluent's GUIDs, and Glue.
 local SCHEMA_PREFIXES = { [0] = { 5, 9 }, [1] = { 17 }, [3] = { 18 } }
+local value_credentials = {}
 local WRAPPER = '{"headers":'
 
 -- `json` begins at `at`. Its quotation marks stay, so that the value keeps its layout.
@@ -10114,7 +10185,7 @@ local function search_json_headers(json, found)
 end
 
 local function has_sign_of_certain_form(text)
-  return find(text, "://", 1, true) or find(text, ":\\/", 1, true) or find(text, "KEY-", 1, true)
+  return find(text, "://", 1, true) or find(text, ":\\", 1, true) or find(text, "KEY-", 1, true)
     or find(text, "jdbc:", 1, true)
 end
 
@@ -10124,7 +10195,7 @@ end
 
 -- Returns the value with "*" for each byte of a credential, or nil if it has none. `key` may be nil. Only text counts:
 -- in a binary format, nothing shows where a URL ends and the next field begins.
-return function(key, value)
+function value_credentials.masked_value(key, value)
   local ranges, start = {}, 0
   local function found(from, to) ranges[#ranges + 1] = { start + from, start + to } end
   start = byte(value) == 0xff and search_spring_headers(value, found) or size_of_schema_prefix(value)
@@ -10136,6 +10207,18 @@ return function(key, value)
   end
   return ranges[1] and credentials.replaced(value, ranges, stars)
 end
+
+-- The same for a key, which has only the certain forms and no headers.
+function value_credentials.masked_key(key)
+  if not has_sign_of_certain_form(key) then return nil end
+  local ranges, start = {}, size_of_schema_prefix(key)
+  local function found(from, to) ranges[#ranges + 1] = { start + from, start + to } end
+  local payload = sub(key, start + 1)
+  if bytes.is_text(payload) then credentials.search(payload, credentials.CERTAIN, found) end
+  return ranges[1] and credentials.replaced(key, ranges, stars)
+end
+
+return value_credentials
 end
 
 function modules.values()
@@ -10316,6 +10399,10 @@ function values.bytes(message, tree, row)
     add_words(message.words, message.data:sub(at + 1, at + size))
   end
   if size >= 0 and (is_secret_envelope(message, row, at, size) or row.secret) and size > 0 and message.redacts then
+    return items.absent(tree, row.field, tvb, at, row.label, "(redacted)")
+  end
+  if tree and secrets.is_secret_member_data(row, message.data, at, at + size) then
+    message.covers_secret = true
     return items.absent(tree, row.field, tvb, at, row.label, "(redacted)")
   end
   add_aliases(tree, row, tvb, at, math.max(size, 0))

@@ -24,6 +24,8 @@ const char* cause_of(Loss loss) noexcept {
       return "Bytes of a Kafka connection still wait for others at the end of the capture. Run tshark with -2";
     case Loss::late_start:
       return "The earlier bytes of this Kafka connection are not decoded, because its port is not in kparse.tcp.port";
+    case Loss::before_start:
+      return "A segment belongs before the first captured one of its connection, and is not decoded";
     case Loss::tls_unassembled:
       return "TLS needs TCP's reassembly: turn on tcp.desegment_tcp_streams, and turn off tcp.check_checksum";
     case Loss::no_request:

@@ -13,6 +13,7 @@ enum class Loss : std::uint8_t {
   incomplete,
   unfinished,
   late_start,
+  before_start,
   tls_unassembled,
   no_request,
   undecodable,

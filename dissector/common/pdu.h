@@ -104,6 +104,7 @@ struct Pdu {
   bool expected : 1 = true;             ///< response: false when it answers acks=0
   bool client_id_null : 1 = true;
   bool has_group : 1 = false;           ///< request: it is about exactly one group, `words->group`
+  bool untimed : 1 = false;             ///< see SegmentOrder::may_have_been_blocked()
   bool has_unmatched_batches : 1 = false;  ///< response without its request: batches in it prove themselves
 
   /// nullptr: key not in the tables, or not known.

@@ -11,6 +11,7 @@ local CERTAIN, LIKELY, CONNECT_CONFIG, CONNECT_SESSION = 1, 2, 3, 4
 credentials.CERTAIN, credentials.LIKELY = CERTAIN, LIKELY
 
 local NAME_END, URL_END, TOKEN_END = "^[A-Za-z0-9._-]*()", '^[^\0- "<>\\]*()', "^[A-Za-z0-9._~+/=-]*()"
+local URL_SIGNS = { "://", [[:\/\/]], [[:\\/\\/]], [[:\\\/\\\/]] }
 local LONGEST_PORT = 5
 local SPACE, QUOTE, APOSTROPHE, COLON, BACKSLASH = byte(" \"':\\", 1, 5)
 local IS_NAME_BYTE, BASE64_VALUES = {}, {}
@@ -33,10 +34,14 @@ local function after_each(text, sign, search, found)
   end
 end
 
--- JSON encoders may write "/" as "\/", and any character as "\uXXXX".
+-- JSON encoders may write "/" as "\/", and any character as "\uXXXX". JSON inside a JSON string has more backslashes.
 local function leading_url(text)
   local stop = match(text, URL_END)
-  while find(text, "^\\[/u]", stop) and not find(text, "^\\u0022", stop) do stop = match(text, URL_END, stop + 1) end
+  local escaped = match(text, "^\\+()", stop)
+  while escaped and find(text, "^[/u]", escaped) and not find(text, "^u0022", escaped) do
+    stop = match(text, URL_END, escaped)
+    escaped = match(text, "^\\+()", stop)
+  end
   return sub(text, 1, stop - 1)
 end
 
@@ -47,8 +52,9 @@ local function next_separator(url, from, separators)
   local at = find(url, pattern, from)
   while at do
     if byte(url, at) ~= BACKSLASH then return at, at + 1 end
-    if find(url, "^\\u0026", at) then return at, at + 6 end
-    at = find(url, pattern, at + 1)
+    local escaped = match(url, "^\\+()", at)
+    if find(url, "^u0026", escaped) then return at, escaped + 5 end
+    at = find(url, pattern, escaped)
   end
   return math.max(from, #url + 1)
 end
@@ -63,7 +69,8 @@ end
 
 local function is_port(url, at)
   local after = match(url, "^[0-9]+()", at)
-  return after and after - at <= LONGEST_PORT and (find(url, "^[]/?,;|')]", after) or find(url, "^[\\#]/", after))
+  if not after or after - at > LONGEST_PORT then return false end
+  return find(url, "^[]?,;|')]", after) or find(url, "^\\*/", after) or find(url, "^#/", after)
 end
 
 -- People do not escape "/" or "@" in a password. So it reaches to the last "@" before the path, unless it is a port.
@@ -75,14 +82,12 @@ local function search_url_password(url, found)
   report(url, start, match(sub(url, 1, find(url, "[/?]", at) or -1), "^.*()@") - 1, found)
 end
 
-local function search_url(rest, found)
-  local url = leading_url(rest)
-  search_url_password(url, found)
-  -- JDBC also separates parameters with semicolons, and Db2 puts a colon before the first.
+-- JDBC also separates parameters with semicolons, and Db2 puts a colon before the first. `rest` begins with `url`.
+local function search_url_parameters(url, rest, found)
   local _, at = next_separator(url, 1, "?#&;:")
   while at do
     local equals = match(url, NAME_END, at)
-    local start = match(url, "^=()", equals) or match(url, "^\\u003[dD]()", equals)
+    local start = match(url, "^=()", equals) or match(url, "^\\+u003[dD]()", equals)
     local name = start and sub(url, at, equals - 1)
     if name and (names.is_credential(name) or names.is_signature(name)) then
       at = next_separator(url, after_braces(rest, start), "&;")
@@ -92,9 +97,17 @@ local function search_url(rest, found)
   end
 end
 
--- Oracle's JDBC drivers take "USER/PASSWORD@DATABASE".
-local function search_oracle_login(rest, found)
+local function search_url(rest, found)
   local url = leading_url(rest)
+  search_url_password(url, found)
+  search_url_parameters(url, rest, found)
+end
+
+-- These may lack "://". Oracle's drivers take "USER/PASSWORD@DATABASE".
+local function search_jdbc_url(rest, found)
+  local url = leading_url(rest)
+  if not find(url, "://", 1, true) then search_url_parameters(url, rest, found) end
+  if not find(url, "^[Oo][Rr][Aa][Cc][Ll][Ee]:") then return end
   local from, at = match(url, "^[^/@]*/()[^@]*()@")
   if from then report(url, from, at - 1, found) end
 end
@@ -212,9 +225,8 @@ end
 
 -- The credentials are not sorted, and may overlap.
 function credentials.search(text, forms, found)
-  after_each(text, "://", search_url, found)
-  after_each(text, ":\\/\\/", search_url, found)
-  after_each(text, "jdbc:oracle:", search_oracle_login, found)
+  for _, sign in ipairs(URL_SIGNS) do after_each(text, sign, search_url, found) end
+  after_each(text, "jdbc:", search_jdbc_url, found)
   after_each(text, "-----BEGIN ", search_pem_block, found)
   if forms == CERTAIN then return end
   search_web_tokens(text, found)
@@ -234,6 +246,10 @@ local function ranges_in(text, forms)
     ranges[#ranges + 1] = { from, to }
   end)
   return ranges
+end
+
+function credentials.holds_certain_form(text)
+  return ranges_in(text, CERTAIN) ~= nil
 end
 
 -- Without "=", ":", " " or the "J" of a JWT, a text has none of the forms. That holds for most ids and numbers.
@@ -284,6 +300,9 @@ function credentials.may_be_in(data)
   for _, start in ipairs({ "bearer ", "basic ", "session-key" }) do
     if find(lower, start, 1, true) then return true end
   end
+  -- The "@" that would show it to be a password may have been cut off.
+  local password = match(data, '://[^\0- "/:]*:([^\0- "/]*)$')
+  if password and find(password, "[^0-9]") then return true end
   return find(data, "eyJ", 1, true) ~= nil or names.occur_in(lower) or holds_likely_form(data)
 end
 

@@ -2,8 +2,8 @@
 -- The directions of TCP connections, as their own headers tell them apart.
 --
 -- A direction has its `runs`, the opposite direction `back`, and the position after its `syn`. It counts its `packets`,
--- and the segments that were `unread`. Other packets show that the bytes before `sent` were sent.
--- It has the `side` of a Kafka connection once that is known.
+-- and the segments that were `unread`. Other packets show that the bytes before `sent` were sent, and
+-- that those before `acked` were received. It has the `side` of a Kafka connection once that is known.
 local connections = require("connections")
 local runs = require("runs")
 local directions = {}
@@ -46,8 +46,8 @@ end
 local function new_direction(pair, addresses)
   known[pair] = known[pair] or {}
   detach(known[pair][addresses])
-  known[pair][addresses] = { runs = runs.new(), packets = 0, unread = 0, sent = -math.huge, back = false,
-    syn = false, side = false }
+  known[pair][addresses] = { runs = runs.new(), packets = 0, unread = 0, sent = -math.huge, acked = -math.huge,
+    back = false, syn = false, side = false }
   return known[pair][addresses]
 end
 

@@ -29,7 +29,7 @@ function header_statistics.count_record(message, batch, record)
   end
   for name in pairs(names) do
     local topic = increase(increase(all, name, 1), topics.label(message), 1)
-    increase(topic, message.is_request and "produced" or "fetched", 1)
+    increase(topic, message.is_request and "produced" or message.exchange.by_follower and "replicated" or "fetched", 1)
   end
 end
 

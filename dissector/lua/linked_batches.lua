@@ -33,7 +33,8 @@ end
 -- `side` is the member of the exchange that has the kept message: "produced" or "fetched".
 local function add(side, exchange, packet, rel_ts, abs_ts, position, topic, partition, header, first, last, offsets)
   exchange[side] = exchange[side]
-    or { packet = packet, rel_ts = rel_ts, abs_ts = abs_ts, client_id = exchange.client_id, batches = {} }
+    or { packet = packet, rel_ts = rel_ts, abs_ts = abs_ts, client_id = exchange.client_id, exchange = exchange,
+      batches = {} }
   local kept = { message = exchange[side], topic = topic, partition = partition, header = header, first = first,
     last = last, state = side == "produced" and "unconfirmed" or "fetched" }
   kept.message.batches[position], changed[#changed + 1] = kept, kept

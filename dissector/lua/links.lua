@@ -96,6 +96,20 @@ local function index(kept)
   end
 end
 
+local function server_of(kept)
+  local step = kept.message.exchange.step
+  return step and step.connection and step.connection.server
+end
+
+-- Two clusters may use the same topic and offsets. Only one broker's address, or a timestamp, shows that there is one.
+local function has_same_server(a, b)
+  return server_of(a) and server_of(a) == server_of(b)
+end
+
+local function has_timestamp(kept)
+  return kept.header:byte(17) > 0 and kept.header:byte(is_old(kept) and 19 or 36) < 128
+end
+
 local function append(found, other)
   local from = found.from
   if (from.message.packet < other.message.packet) ~= is_produced(from) then return end
@@ -141,7 +155,8 @@ local function link_by_crc(found, content, last, other_last)
     local are_ids = topics.is_id(kept.topic) and topics.is_id(other.topic)
     local is_name_and_id = not are_ids and topics.is_id(other_topic) ~= topics.is_id(topic)
     if is_name_and_id and is_unambiguous == nil then is_unambiguous = has_one_name_and_id(content, last) end
-    if other_topic == topic or (is_name_and_id and is_unambiguous) then append(found, other) end
+    local is_same_topic = other_topic == topic or (is_name_and_id and is_unambiguous)
+    if is_same_topic and (has_timestamp(kept) or has_same_server(kept, other)) then append(found, other) end
   end
   if #list > MOST_CANDIDATES then found.is_partial = true end
 end
@@ -166,10 +181,16 @@ local function may_be_equal(a, b)
   return a == b or a < 0 or b < 0
 end
 
--- Compares what survives when a broker recompresses a batch. That tells apart two clusters that use the same offsets.
+local function is_equal(a, b)
+  return a == b and a >= 0
+end
+
+-- Compares what survives when a broker recompresses or converts a batch.
 local function has_same_origin(a, b, is_same_range)
   if not may_be_equal(append_time_of(a), append_time_of(b)) then return false end
-  if is_old(a) or is_old(b) then return true end
+  local is_same_cluster = has_same_server(a, b) or is_equal(append_time_of(a), append_time_of(b))
+  if is_old(a) or is_old(b) then return is_same_cluster end
+  if not (is_same_cluster or is_equal(timestamp_of(a), timestamp_of(b))) then return false end
   local is_same_producer = a.header:sub(44, 51) == b.header:sub(44, 51) and a.header:sub(54, 57) == b.header:sub(54, 57)
   return is_same_range and is_same_producer and may_be_equal(timestamp_of(a), timestamp_of(b))
 end

@@ -36,8 +36,6 @@ local is_ready = false
 local accepted_data, accepted_packet
 -- What call_as_kparse() has proto do.
 local task, own_dissector
--- Whether the heuristic has found no Kafka in this packet.
-local was_declined
 
 -- A protocol has only one dissector in Lua.
 local learned_proto = Proto.new("kparse_port", "Kafka (kparse) on a detected port")
@@ -84,8 +82,7 @@ local function recognise(tvb, pinfo, is_tls)
   local packet = connections.has_any and connections.has_used_port(pinfo) and connections.packet_of(pinfo)
   local is_known = packet and tvb:len() > 0 and connections.is_known(packet)
   local sender = not is_known and boundaries.sender_of(tvb)
-  was_declined = not (is_known or sender)
-  if was_declined then return nil end
+  if not (is_known or sender) then return nil end
   packet = packet or connections.packet_of(pinfo)
   if not is_known and packet.visited and not stream.was_dissected(packet.number) then return nil end
   local data = tvb:raw()
@@ -129,8 +126,7 @@ local function call_as_kparse(frame, pinfo, root, run)
 end
 
 function losses_proto.dissector(frame, pinfo, root)
-  if is_ready then postdissector.run(frame, pinfo, root, was_declined) end
-  was_declined = false
+  if is_ready then postdissector.run(frame, pinfo, root) end
   return 0
 end
 

@@ -31,6 +31,11 @@ function pairing.is_awaited(connection, id)
   return index_of(connection, id) or connection.passed[id]
 end
 
+-- Whether a response with this id would leave an earlier request without one.
+function pairing.skips_request(connection, id)
+  return (index_of(connection, id) or 1) > 1
+end
+
 -- Returns the request that a response with this id would get, if the id does not prove that it is the right one. The
 -- true request may be missing, and have the same id. That is likely if ids repeat, and for the first response.
 function pairing.doubtful_request(connection, id)

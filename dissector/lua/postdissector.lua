@@ -16,7 +16,7 @@ local TCP_PORTS = 2
 -- How many packets of a direction are examined for Kafka. Without a SYN, the first ones may lie within a large message.
 local FIRST_PACKETS, FIRST_PACKETS_WITHOUT_SYN = 16, 128
 -- Both are by pair of ports. A pair with a message or a warning is `needed`, and is never ignored. An ignored
--- pair is `true`, or WATCHED while a message may still begin in a segment that the heuristic does not get.
+-- pair is `true`, or WATCHED while a message may still begin in a segment that the heuristic does not get by itself.
 local WATCHED = {}
 local ignored, needed = {}, {}
 local proto, call_as_kparse, last_number
@@ -93,11 +93,10 @@ local function may_begin_message(frame, from, to)
   return payload and boundaries.sender_of(payload)
 end
 
--- `was_declined` says that the heuristic has seen this packet.
-function postdissector.run(frame, pinfo, root, was_declined)
+function postdissector.run(frame, pinfo, root)
   local outcome, from, to = stream.outcome, pinfo.src_port, pinfo.dst_port
   local state = not outcome and ignored[from * 65536 + to]
-  if state and (state ~= WATCHED or was_declined or not may_begin_message(frame, from, to)) then return end
+  if state and (state ~= WATCHED or not may_begin_message(frame, from, to)) then return end
   local packet = connections.packet_of(pinfo, from, to)
   stream.outcome = nil
   if packet.visited then

@@ -49,8 +49,9 @@ function reassembly.is_replaced(gap)
 end
 
 -- A segment has shown that the bytes of a direction before this sequence number were sent.
-local function note_sent(segment, direction, seq)
+local function note_sent(segment, direction, seq, is_ack)
   local position, last = directions.position(direction, seq)
+  if is_ack and position and position > direction.acked then direction.acked = position end
   if not (last and position and position > last.next + 1) then return end -- A FIN counts as a byte.
   direction.sent = math.max(position, direction.sent)
   if direction.has_messages then direction.side.uses_chunks = true end
@@ -116,6 +117,11 @@ local function lacks_requests(direction)
   return not direction.side.is_client and (direction.back.runs[2] or direction.back.last_gap)
 end
 
+-- Until the receiver acknowledges the gap before a run, it may be unable to read the run, which then has no times.
+local function may_be_blocked(direction, run)
+  return run.gap ~= nil and run.start > direction.acked
+end
+
 local function decoder(frame, packet, root, direction, is_late, is_earlier)
   return function(run, data, missing, at, earlier_from)
     local side, outcome = direction.side, stream.new_outcome()
@@ -123,7 +129,8 @@ local function decoder(frame, packet, root, direction, is_late, is_earlier)
     if data == "" then chunk.data = data end
     side.in_step, side.found, side.lacks_requests = run.in_step, nil, lacks_requests(direction)
     dissect_chunk(frame, chunk, packet, root, { side = side, outcome = outcome, shown = direction.runs.shown,
-      is_late = is_late, follows_gap = run.head and run.gap, earlier_from = is_earlier and 0 or earlier_from })
+      is_late = is_late, follows_gap = run.head and run.gap,
+      earlier_from = (is_earlier or may_be_blocked(direction, run)) and 0 or earlier_from })
     side.lacks_requests = nil
     if #outcome > 0 then keep_chunk(packet, chunk) end
     return outcome
@@ -141,6 +148,7 @@ local function decode(frame, packet, root, segment, added)
   add_gap(segment, direction, gap)
   local last = list[#list]
   local is_awaiting = math.max(last.resumes or 0, direction.sent - 1) > last.next or list[2] and last.head
+    or may_be_blocked(direction, last)
   side.in_step = last.in_step
   local is_unreliable = tcp_passes_duplicates or tcp_reorders and direction.has_gaps
   side.uses_chunks = is_awaiting or is_unreliable or direction.tcp_from ~= last.next - last.size
@@ -160,7 +168,9 @@ end
 -- again, and the rest is withdrawn. TCP may pass other bytes on later passes, so the messages become chunks.
 local function reconcile(packet, segment, outcome)
   local list, from = segment.direction.runs, segment.position + segment.size - outcome.size
+  local is_blocked = #list > 0 and from > math.max(list[#list].next, segment.direction.acked)
   for _, entry in ipairs(outcome) do
+    if is_blocked then entry.step.has_end = false end
     local is_duplicate = runs.has(list, from + entry.offset, entry.stop - entry.at)
     entry.step.is_withdrawn = entry.step.is_withdrawn or entry.step.skip or is_duplicate
     if not is_duplicate then runs.note_shown(list, entry) end
@@ -268,7 +278,7 @@ function reassembly.add(frame, packet, root, segment, outcome)
     direction.syn = position
     add_gap(segment, direction, runs.begin(direction.runs, position))
   end
-  if segment.ack then note_sent(segment, direction.back, segment.ack) end
+  if segment.ack then note_sent(segment, direction.back, segment.ack, true) end
   if segment.size == 0 and not direction.has_gaps then return true end
   local earlier = direction.unread > 0 and take_unread(direction)
   if segment.size > 0 and direction.has_messages then

@@ -118,7 +118,7 @@ local function add_row(message, batch, record, tree)
 end
 
 local function add_object(message, batch, record, tree)
-  local key = content(batch.data, record.key_at, record.key_size)
+  local key = secrets.shown_key(batch, record)
   hidden(tree, fields.record_json, batch.tvb, record.start, 0, record_json.of(message, batch, record, {
     offset = linked_batches.log_offset(message, batch, record), fate = fate_of(message, batch, record),
     timestamp = timestamp_of(message, batch, record), control = batches.control_type(batch, key), key = key,
@@ -133,25 +133,28 @@ local function add_content_row(row, label, field, twin, tvb, at, size, data)
   return item and items.visible and item:set_text(label .. ": " .. bytes.label(data, 200)) or item
 end
 
-local function add_key(batch, record, row, tree)
+-- Lua can give a field other bytes only in a tab of their own, and the GUI is slow with many tabs. Returns nil if there
+-- are too many.
+local function tvb_of_masked(message, label, data)
+  message.masked_values = (message.masked_values or 0) + 1
+  if message.masked_values > MOST_MASKED_TABS and not items.is_filtered() then return nil end
+  return ByteArray.new(data, true):tvb(label .. " without credentials")
+end
+
+local function add_key(message, batch, record, row, tree)
   local tvb, at, size = batch.tvb, record.key_at, math.max(record.key_size, 0)
-  local key = content(batch.data, at, record.key_size)
+  local key, is_masked = secrets.shown_key(batch, record)
+  if is_masked then size = 0 end
   if key and wants.key_row then add_content_row(row, "Key", fields.key, fields.list_key, tvb, at, size, key) end
+  local own_tvb = is_masked and tvb_of_masked(message, "Key", key)
+  if own_tvb then tvb, at, size = own_tvb, 0, #key end
   hidden(tree, legacy.message_key, tvb, at, size)
-  items.content(row, KEY, tvb, at, key)
+  items.content(row, KEY, tvb, at, key, is_masked and not own_tvb)
   local control = batches.control_type(batch, key)
   if control then generated(row, fields.record_control, tvb, at, size, control) end
   if items.visible and (control or key) then
     items.append_label(row, control and " · control " .. control or " · key " .. bytes.summary(key, 40))
   end
-end
-
--- Lua can give a field other bytes only in a tab of their own, and the GUI is slow with many tabs. Returns nil if there
--- are too many.
-local function tvb_of_masked(message, value)
-  message.masked_values = (message.masked_values or 0) + 1
-  if message.masked_values > MOST_MASKED_TABS and not items.is_filtered() then return nil end
-  return ByteArray.new(value, true):tvb("Value without credentials")
 end
 
 -- Returns the value as it is shown.
@@ -166,7 +169,7 @@ local function add_value(message, batch, record, row)
     items.set_text(hidden(row, fields.record_value, tvb, at, 0), "Value: ", value)
     return value
   end
-  local own_tvb = masked and tvb_of_masked(message, masked)
+  local own_tvb = masked and tvb_of_masked(message, "Value", masked)
   if own_tvb then tvb, at, size = own_tvb, 0, #masked end
   hidden(row, legacy.message_value, tvb, at, size)
   local hidden_item = items.content(row, VALUE, tvb, at, value, masked and not own_tvb)
@@ -198,7 +201,7 @@ local function add_record(message, batch, record, tree)
     at = at or record.key_at - (batch.magic < 2 and 4 or 0)
     add_length(row, fields.record_keyLength, tvb, at, record.key_at - at, record.key_size)
   end
-  if wants.key then add_key(batch, record, row, tree) end
+  if wants.key then add_key(message, batch, record, row, tree) end
   if record.parts < records.VALUE then return end
   if wants.lengths then
     at = record.key_at + math.max(record.key_size, 0)

@@ -2,10 +2,10 @@
 -- Applies the rules of credentials.lua to records. With the preference show_secrets, nothing here finds or hides any.
 local bytes = require("bytes")
 local credentials = require("credentials")
-local masked_value = require("value_credentials")
 local records = require("records")
 local schema = require("schema")
 local settings = require("settings")
+local value_credentials = require("value_credentials")
 local REDACTED = credentials.REDACTED
 local secrets = { METADATA_TOPIC = "__cluster_metadata", METADATA_ID = ("\0"):rep(15) .. "\1" }
 
@@ -36,7 +36,14 @@ end
 -- Returns the record's `value` with "*" in place of its credentials, or nil if it has none.
 function secrets.masked_value(batch, record, value)
   if not value or batch.is_clean or settings.show_secrets then return nil end
-  return masked_value(records.content(batch.data, record.key_at, record.key_size), value)
+  return value_credentials.masked_value(records.content(batch.data, record.key_at, record.key_size), value)
+end
+
+-- Returns the record's key as it may be shown, or nil for null, and whether it differs from the captured one.
+function secrets.shown_key(batch, record)
+  local key = records.content(batch.data, record.key_at, record.key_size)
+  local masked = key and not (batch.is_clean or settings.show_secrets) and value_credentials.masked_key(key)
+  return masked or key, masked and true or false
 end
 
 -- Returns the record's value as it may be shown, or nil for null.
@@ -59,10 +66,17 @@ function secrets.shown_headers(batch, record)
 end
 
 function secrets.has_credential(batch, record)
+  if select(2, secrets.shown_key(batch, record)) then return true end
   for name, value in records.headers(record, batch.data) do
     if secrets.is_secret_header(batch, name, value) then return true end
   end
   return secrets.masked_value(batch, record, records.content(batch.data, record.value_at, record.value_size)) ~= nil
+end
+
+-- Whether the bytes are a group member's metadata or assignment with a credential, as in the URL of a Connect worker.
+function secrets.is_secret_member_data(row, data, at, stop)
+  if settings.show_secrets or not (row.mark == "metadata" or row.mark == "assignment") then return false end
+  return credentials.holds_certain_form(data:sub(at + 1, stop))
 end
 
 -- For the bytes from `at` to `stop`, which cannot be split into fields.

@@ -179,11 +179,14 @@ local function note_id(side, data, at)
   side.highest_id = math.max(side.highest_id or -math.huge, id < guesses.SASL_IDS and id or -1)
 end
 
--- TCP passes some retransmissions, and does not tell Lua so. Returns whether `data` cannot be one.
+-- TCP passes some retransmissions, and does not tell Lua so. Returns whether `data` cannot be one. A response that
+-- skips a request may be behind a gap, which decides whether it has a response time, so that is doubtful too.
 local function begins_new_message(side, data)
   local connection, highest, stop = side.connection, side.highest_id, id_end(side.is_client)
+  local id = #data >= stop and bytes.int32(data, stop - 4)
+  if id and not side.is_client and pairing.skips_request(connection, id) then return false end
   if not highest then return true end
-  local id = side.in_step and #data >= stop and bytes.int32(data, stop - 4)
+  id = side.in_step and id
   if not id or id <= highest or id > highest + guesses.LARGEST_ID_STEP then return false end
   if side.is_client then return boundaries.is_request(data, 0, true, connection.client_id) end
   return boundaries.is_response(data, 0, connection, true, not connection.first_request)

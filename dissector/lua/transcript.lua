@@ -9,7 +9,6 @@ local bytes = require("bytes")
 local fate = require("fate")
 local items = require("items")
 local linked_batches = require("linked_batches")
-local records = require("records")
 local secrets = require("secrets")
 local selection = require("selection")
 local statistics = require("statistics")
@@ -87,7 +86,7 @@ end
 local function write_record(total, record)
   local batch = record.batch
   local title = "    " .. without_controls(record.place) .. "@" .. (record.offset and tostring(record.offset) or "?")
-  local key = records.content(batch.data, record.key_at, record.key_size)
+  local key = secrets.shown_key(batch, record)
   if batch.control then return write(total, title .. " " .. batches.control_type(batch, key)) end
   write(total, title .. (record.remark and " [" .. record.remark .. "]" or "") .. (batch.cut and " [unverified]" or ""))
   write_part(total, "key", key)

@@ -1,5 +1,5 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
--- Finds the credentials in a record's value, as value_credentials.cpp of libkparse does. Positions count from 1 here.
+-- Finds the credentials in a record's key or value, as value_credentials.cpp of libkparse does. Positions count from 1.
 local bytes = require("bytes")
 local credentials = require("credentials")
 local json_members = require("json_members")
@@ -7,6 +7,7 @@ local byte, find, sub = string.byte, string.find, string.sub
 
 -- By their first byte, the sizes of the prefixes of Confluent's ids, Apicurio's ids, Confluent's GUIDs, and Glue.
 local SCHEMA_PREFIXES = { [0] = { 5, 9 }, [1] = { 17 }, [3] = { 18 } }
+local value_credentials = {}
 local WRAPPER = '{"headers":'
 
 -- `json` begins at `at`. Its quotation marks stay, so that the value keeps its layout.
@@ -48,7 +49,7 @@ local function search_json_headers(json, found)
 end
 
 local function has_sign_of_certain_form(text)
-  return find(text, "://", 1, true) or find(text, ":\\/", 1, true) or find(text, "KEY-", 1, true)
+  return find(text, "://", 1, true) or find(text, ":\\", 1, true) or find(text, "KEY-", 1, true)
     or find(text, "jdbc:", 1, true)
 end
 
@@ -58,7 +59,7 @@ end
 
 -- Returns the value with "*" for each byte of a credential, or nil if it has none. `key` may be nil. Only text counts:
 -- in a binary format, nothing shows where a URL ends and the next field begins.
-return function(key, value)
+function value_credentials.masked_value(key, value)
   local ranges, start = {}, 0
   local function found(from, to) ranges[#ranges + 1] = { start + from, start + to } end
   start = byte(value) == 0xff and search_spring_headers(value, found) or size_of_schema_prefix(value)
@@ -70,3 +71,15 @@ return function(key, value)
   end
   return ranges[1] and credentials.replaced(value, ranges, stars)
 end
+
+-- The same for a key, which has only the certain forms and no headers.
+function value_credentials.masked_key(key)
+  if not has_sign_of_certain_form(key) then return nil end
+  local ranges, start = {}, size_of_schema_prefix(key)
+  local function found(from, to) ranges[#ranges + 1] = { start + from, start + to } end
+  local payload = sub(key, start + 1)
+  if bytes.is_text(payload) then credentials.search(payload, credentials.CERTAIN, found) end
+  return ranges[1] and credentials.replaced(key, ranges, stars)
+end
+
+return value_credentials

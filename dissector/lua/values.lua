@@ -178,6 +178,10 @@ function values.bytes(message, tree, row)
   if size >= 0 and (is_secret_envelope(message, row, at, size) or row.secret) and size > 0 and message.redacts then
     return items.absent(tree, row.field, tvb, at, row.label, "(redacted)")
   end
+  if tree and secrets.is_secret_member_data(row, message.data, at, at + size) then
+    message.covers_secret = true
+    return items.absent(tree, row.field, tvb, at, row.label, "(redacted)")
+  end
   add_aliases(tree, row, tvb, at, math.max(size, 0))
   if size < 0 then return items.absent(tree, row.field, tvb, at, row.label, "null") end
   return add(tree, row.field, tvb, at, size), size

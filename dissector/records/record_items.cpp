@@ -139,6 +139,11 @@ void add_headers(const RecordItems& items, RecordCursor<RecordFields&>& cursor, 
   }
 }
 
+tvbuff_t* tvb_of_copy(const RecordPlace& place, Bytes bytes) {
+  const auto* const copy = static_cast<const std::uint8_t*>(wmem_memdup(place.pinfo->pool, bytes.data(), bytes.size()));
+  return tvb_new_child_real_data(place.tvb, copy, static_cast<unsigned>(bytes.size()), static_cast<int>(bytes.size()));
+}
+
 }  // namespace
 
 ItemWriter open_header(const ItemWriter& out, const RecordHeader& header, std::string_view label, Bytes readable, int at,
@@ -191,10 +196,8 @@ RecordItems::RecordItems(const RecordWants& w, const Batch& b, const Record& r, 
     : wants(w), batch(b), record(shown_record(r)), place(p),
       decoded(w.content ? decode_record(b, record, p.set.name, w.schemas) : Decoded{}), out(p.writer(tree, w)), batch_tree(tree),
       is_masked(&record != &r) {
-  if (record.value.data() == r.value.data()) return;
-  const std::size_t size = record.value.size();
-  const auto* const copy = static_cast<const std::uint8_t*>(wmem_memdup(p.pinfo->pool, record.value.data(), size));
-  masked_value = tvb_new_child_real_data(p.tvb, copy, static_cast<unsigned>(size), static_cast<int>(size));
+  if (record.key.data() != r.key.data()) masked_key = tvb_of_copy(p, record.key);
+  if (record.value.data() != r.value.data()) masked_value = tvb_of_copy(p, record.value);
 }
 
 void RecordItems::open_row(const RecordRow& row) {
@@ -221,10 +224,11 @@ void RecordItems::open_row(const RecordRow& row) {
 
 void RecordItems::add_key(int at) const {
   if (!wants.content) return;
-  add_content(out, {RecordPart::key, record.key, at, batch.magic < 2 ? 4 : 0, decoded.key, decoded.schema_key, decoded.key_secret},
-              wants.list);
+  const ItemWriter to{out.tree, masked_key ? masked_key : out.tvb, out.pinfo, out.all, out.hides};
+  const int start = masked_key ? 0 : at, length_size = batch.magic < 2 && !masked_key ? 4 : 0;
+  add_content(to, {RecordPart::key, record.key, start, length_size, decoded.key, decoded.schema_key, decoded.key_secret}, wants.list);
   if (batch.control)
-    generated(out.text(fields.record.control, at, static_cast<int>(record.key.size()), control_type_name(record.control_type)));
+    generated(to.text(fields.record.control, start, static_cast<int>(record.key.size()), control_type_name(record.control_type)));
 }
 
 void RecordItems::add_value(int at) const {

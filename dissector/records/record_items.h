@@ -79,7 +79,8 @@ struct RecordItems {
   ItemWriter out;
   proto_tree* batch_tree;
   bool is_masked;                    ///< `record` is a copy.
-  tvbuff_t* masked_value = nullptr;  ///< If that has another value, which is in no tab of the byte view.
+  tvbuff_t* masked_key = nullptr;    ///< If that has another key, which is in no tab of the byte view.
+  tvbuff_t* masked_value = nullptr;  ///< The same for its value.
 
   RecordItems(const RecordWants&, const Batch&, const Record&, const RecordPlace&, proto_tree*);
   /// Adds a row for the record, with its place, fate, links and JSON. Later items go below it.

@@ -111,10 +111,10 @@ void write_json_place(JsonWriter& json, const RecordSet& set, std::optional<std:
 Decoded decode_record(const Batch& b, const Record& r, std::string_view topic, bool schemas) {
   Decoded d;
   if (schemas) {
-    d.schema_key = decode_part(value_decoder(), topic, b, r, RecordPart::key);
     static MaskedDecoder& masked = *new MaskedDecoder;
-    d.schema_value =
-        decode_part(masked.around(value_decoder(), preferences.show_secrets != 0), topic, b, r, RecordPart::value);
+    ValueDecoder* const decoder = masked.around(value_decoder(), preferences.show_secrets != 0);
+    d.schema_key = decode_part(decoder, topic, b, r, RecordPart::key);
+    d.schema_value = decode_part(decoder, topic, b, r, RecordPart::value);
   }
   if (!b.control && !is_internal_topic(topic)) return d;
   const PayloadWriter w = payload_writer();

@@ -22,9 +22,12 @@ bool outcome_unknown(std::int16_t error) noexcept {
   return error == 0 || name == "REQUEST_TIMED_OUT" || name == "NOT_ENOUGH_REPLICAS_AFTER_APPEND";
 }
 
-/// What survives when a broker recompresses a batch. It tells apart two clusters that use the same offsets.
+/// Compares what survives when a broker recompresses or converts a batch.
 bool same_origin(const LinkedBatch& a, const LinkedBatch& b) noexcept {
   if (a.append_time >= 0 && b.append_time >= 0 && a.append_time != b.append_time) return false;
+  const bool same_time =
+      (a.append_time >= 0 && a.append_time == b.append_time) || (a.timestamp >= 0 && a.timestamp == b.timestamp);
+  if (a.server != b.server && !same_time) return false;
   return a.old_format || b.old_format ||
          (a.first == b.first && a.last == b.last && a.producer_hash == b.producer_hash &&
           (a.timestamp == b.timestamp || a.timestamp < 0 || b.timestamp < 0));
@@ -70,6 +73,7 @@ struct BatchLinks::Collector : RecordSink {
     kept.idempotent = batch.producer_id >= 0;
     kept.append_time = batch.timestamp_type == TimestampType::LogAppendTime ? batch.max_timestamp : -1;
     kept.old_format = is_old(batch);
+    kept.has_timestamp = batch.max_timestamp >= 0;
     kept.timestamp = batch.timestamp_type == TimestampType::CreateTime && !batch.has_delete_horizon && offsets.empty()
                          ? batch.base_timestamp
                          : -1;
@@ -100,8 +104,8 @@ const LinkedBatch::Topic* BatchLinks::named(const Topic* topic) {
   return name.empty() ? topic : intern({.name = name});
 }
 
-void BatchLinks::add(const Pdu& message, const Frame& frame, std::span<const RecordsSeen> sets, RecordOptions options,
-                     std::size_t limit) {
+void BatchLinks::add(const Pdu& message, const Frame& frame, std::uint32_t server, std::span<const RecordsSeen> sets,
+                     RecordOptions options, std::size_t limit) {
   options.verify_crc = false;
   const auto begin = static_cast<std::uint32_t>(batches_.size());
   for (const RecordsSeen& set : sets) {
@@ -112,6 +116,7 @@ void BatchLinks::add(const Pdu& message, const Frame& frame, std::span<const Rec
     common.time_ns = frame.completed.time_ns;
     common.position = 4 + static_cast<std::uint32_t>(set.records.data() - frame.data.data());
     common.partition = set.partition;
+    common.server = server;
     common.state = set.via == Via::produce ? LinkState::unconfirmed : LinkState::fetched;
     Collector collector{{}, *this, common, limit};
     read_records(set.records, options, scratch_, collector);
@@ -215,6 +220,7 @@ void BatchLinks::link_by_crc(const LinkedBatch& batch, std::int64_t last, Record
   std::optional<bool> unambiguous;
   for (int tried = 0; next != end && tried < max_candidates; ++next, ++tried) {
     const LinkedBatch& other = batches_[std::get<4>(*next)];
+    if (!batch.has_timestamp && other.server != batch.server) continue;
     const Topic* const other_topic = named(other.topic);
     const bool both_ids = batch.topic->first && other.topic->first;
     if (other_topic != topic) {

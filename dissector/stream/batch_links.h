@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Pairs the batches of Produce requests with those of Fetch responses. This code calls nothing of Wireshark's.
 // Batches are paired by partition, offset and CRC, or by topic, producer id and timestamp if the broker rewrote them. A
-// Fetch response that was captured before the Produce request is not linked to it.
+// Fetch response that was captured before the Produce request is not linked to it. Two clusters may use the same topic
+// and offsets, so a link also needs the same broker's address, or an equal timestamp.
 #pragma once
 
 #include <array>
@@ -36,8 +37,10 @@ struct LinkedBatch {
   std::uint32_t position;    ///< In the message, from its size field.
   std::int32_t partition;
   std::uint32_t crc, producer_hash;
+  std::uint32_t server;  ///< Equal for equal addresses and ports.
   State state;
   bool old_format, idempotent;
+  bool has_timestamp;  ///< Its CRC covers one.
 
   [[nodiscard]] bool produced() const noexcept { return state != State::fetched; }
 };
@@ -56,8 +59,8 @@ class BatchLinks {
   explicit BatchLinks(const Cluster& cluster) : cluster_(cluster) {}
 
   /// Keeps the batches of a message, up to `limit` for the whole capture.
-  void add(const Pdu& message, const Frame& frame, std::span<const RecordsSeen> sets, RecordOptions options,
-           std::size_t limit);
+  void add(const Pdu& message, const Frame& frame, std::uint32_t server, std::span<const RecordsSeen> sets,
+           RecordOptions options, std::size_t limit);
   /// Gives the batches of a Produce request their offsets.
   void assign(const Pdu& request, std::span<const ProduceAnswered> results);
 

@@ -151,6 +151,8 @@ const Shown* Conversation::tcp(int direction, const SegmentOrder::Segment& s, st
   begin(direction, s.bytes, order_.offset_of(direction, s.seq), key, s.stamp);
   for (int d : {0, 1})
     if (acks.ended[d]) order_.ends_at(d, acks.fin[d]);
+  // A keep-alive has one byte.
+  if (bytes_offset_ < 0 && s.wire > 1 && !foreign_) report_loss(Loss::before_start, s.stamp.packet);
   const SegmentOrder::Got got = order_.add(direction, s);
   if (got != SegmentOrder::Got::in_order) {
     now_->rest = got == SegmentOrder::Got::early ? Shown::Rest::early : Shown::Rest::old;
@@ -239,7 +241,8 @@ void Conversation::on_bytes(int direction, std::uint64_t offset, Bytes bytes, St
   if (failed_) return;
   Direction& d = directions_[direction];
   d.fed = offset + bytes.size();
-  d.arrived.push_back({offset, static_cast<std::uint32_t>(bytes.size()), last_call(static_cast<std::uint32_t>(carried.packet))});
+  d.arrived.push_back({offset, static_cast<std::uint32_t>(bytes.size()), order_.may_have_been_blocked(),
+                       last_call(static_cast<std::uint32_t>(carried.packet))});
   if (saw_handshake && offset == 0 && d.arrived.back().shown) d.arrived.back().shown->begins_stream = true;
   connection_->data(direction, offset, bytes, carried, now);
   message_ended_ = ends_message(d, offset, bytes);
@@ -283,6 +286,7 @@ Pdu* Conversation::add(Pdu::Kind kind, const Frame& f) {
   pdu->error = f.error.code;
   pdu->words = words_;
   pdu->packet = packet_of(f);
+  pdu->untimed = may_have_been_blocked(f);
   Pdu* const skipped = std::exchange(directions_[direction_of(f.from)].skipped, nullptr);
   if (skipped && pdu->packet < skipped->packet) {
     skipped->packet = pdu->packet;
@@ -400,7 +404,8 @@ void Conversation::on_response(const Response& r) {
   pdu->expected = r.expected;
   pdu->correlation_id = r.correlation_id;
   pdu->body_at = r.matched ? 4 + static_cast<std::uint32_t>(r.frame.data.size() - r.body.size()) : 8;
-  pdu->latency_ns = r.timed() ? r.latency_ns : -1;
+  const bool is_timed = r.timed() && !pdu->untimed && !(asked && asked->request->untimed);
+  pdu->latency_ns = is_timed ? r.latency_ns : -1;
   if (asked) {
     pdu->exchange = asked;
     asked->response = pdu;

@@ -58,7 +58,7 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
   bool recognised = false;  ///< by its bytes, not by its port
   bool saw_handshake = false;
 
-  /// How lint names it: before the first bytes. `ends`: "address:port" of both directions' senders.
+  /// How lint, links and fates know it: before the first bytes. `ends`: "address:port" of both directions' senders.
   void set_name(std::uint32_t number, const char* const (&ends)[2]);
   /// Lint shall know that both directions are here from their first byte. Of TCP's own packets it is told nothing else.
   void tell_begin(int client, Stamp) noexcept;
@@ -121,6 +121,7 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
   struct Arrived {  // bytes of a packet that no frame has claimed yet
     std::uint64_t offset;
     std::uint32_t bytes;
+    bool untimed;  // see SegmentOrder::may_have_been_blocked()
     Shown* shown;
   };
   struct Direction {
@@ -144,6 +145,7 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
   [[nodiscard]] std::uint32_t packet_of(const Frame&) const noexcept;
   [[nodiscard]] Shown* last_call(std::uint32_t packet) noexcept;
   [[nodiscard]] Frame as_shown(const Frame&) const noexcept;
+  [[nodiscard]] bool may_have_been_blocked(const Frame&) const noexcept;
   void place(Pdu&, const Frame&);
   void find_pieces(Kept&, const Frame&, int direction, std::uint32_t length);
   [[nodiscard]] bool rest_is_without_secrets(Direction&) const noexcept;

@@ -88,6 +88,14 @@ std::uint32_t Conversation::packet_of(const Frame& f) const noexcept {
   return static_cast<std::uint32_t>((f.timed() ? f.completed : f.last).packet);
 }
 
+/// Call it before claim(). A frame whose last bytes came after the acknowledgement was readable at once.
+bool Conversation::may_have_been_blocked(const Frame& f) const noexcept {
+  const std::uint64_t end = f.offset + 4 + f.data.size();
+  return std::ranges::any_of(directions_[direction_of(f.from)].arrived, [end](const Arrived& a) {
+    return a.untimed && a.offset < end && end <= a.offset + a.bytes;
+  });
+}
+
 /// Where a frame's bytes are to be shown from.
 void Conversation::place(Pdu& pdu, const Frame& f) {
   const int direction = direction_of(f.from);

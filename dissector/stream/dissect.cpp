@@ -109,7 +109,7 @@ Conversation* find_or_open(conversation_t* c, packet_info* pinfo, bool decrypted
   conversation_add_proto_data(c, proto_kparse, &made);
   if (const tcp_analysis* tcp = get_tcp_conversation_data(c, pinfo)) {
     prepare(made, *tcp, pinfo, direction_of(tcp));
-    if (lint()) name(made, *tcp, pinfo, direction_of(tcp));
+    name(made, *tcp, pinfo, direction_of(tcp));
   }
   return &made;
 } catch (const std::exception&) {

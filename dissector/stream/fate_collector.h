@@ -45,6 +45,8 @@ class FateCollector : public Observer {
   void on_resync(const ConversationInfo& /*connection*/, Side /*from*/, std::uint64_t skipped) override;
 
  protected:
+  /// "address:port".
+  [[nodiscard]] std::string_view server() const noexcept { return connection_.server; }
   /// Call it after the message's batches were linked. `results` are those of a Produce response.
   void keep_evidence(const Pdu& message, const Frame& frame, std::span<const ProduceAnswered> results);
 

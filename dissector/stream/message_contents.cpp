@@ -2,6 +2,7 @@
 #include "message_contents.h"
 
 #include <algorithm>
+#include <functional>
 
 #include "kparse/api_key.h"
 #include "listed_header_fields.h"
@@ -39,8 +40,9 @@ void MessageContents::on_topic_id(const TopicIdSeen& topic) { capture()->topic_s
 void MessageContents::end_message(const Pdu& message, const Frame& frame) {
   Capture& tables = *capture();
   tables.topic_sources.end_message(message);
-  if (!sets_.empty()) tables.links.add(message, frame, sets_, record_options(), preferences.max_linked_batches);
   if (!sets_.empty()) {
+    const auto broker = static_cast<std::uint32_t>(std::hash<std::string_view>()(server()));
+    tables.links.add(message, frame, broker, sets_, record_options(), preferences.max_linked_batches);
     std::vector<bool>& packets = tables.packets_with_records;
     packets.resize(std::max<std::size_t>({packets.size(), message.packet + 1, message.known_in + 1}));
     packets[message.packet] = packets[message.known_in] = true;

@@ -54,8 +54,10 @@ std::string_view shown_text(const Pdu& message, const Field& f, std::string_view
 }
 
 bool has_free_content(const Message& message) noexcept {
-  return std::ranges::any_of(kparse::fields().subspan(message.root, field(message.root).below + 1U),
-                             [](const Field& f) { return f.type == Type::records || is_free_text(f); });
+  return std::ranges::any_of(
+      kparse::fields().subspan(message.root, field(message.root).below + 1U), [](const Field& f) {
+        return f.type == Type::records || is_free_text(f) || f.mark == Mark::metadata || f.mark == Mark::assignment;
+      });
 }
 
 }  // namespace kparse::dissector

@@ -19,7 +19,7 @@ namespace kparse::dissector {
 /// The value of a string field as it may be shown. Valid until the next call.
 [[nodiscard]] std::string_view shown_text(const Pdu& message, const Field& f, std::string_view value);
 
-/// Whether the message has records or free text, in which a credential has no fixed place.
+/// Whether the message has records, free text or a group member's data, in which a credential has no fixed place.
 [[nodiscard]] bool has_free_content(const Message& message) noexcept;
 
 }  // namespace kparse::dissector

@@ -60,10 +60,12 @@ void SegmentOrder::hold(int direction, std::uint64_t offset, const Segment& segm
   h.wire = segment.wire;
   h.ack = segment.ack;
   h.stamp = segment.stamp;
+  h.received = s.received;
 }
 
 void SegmentOrder::acknowledged(int direction, std::uint32_t ack, Stamp at) noexcept {
   Stream& s = streams_[direction];
+  s.received = std::max(s.received, offset_of(direction, ack));
   if (s.acked_to > static_cast<std::int64_t>(s.next)) return;
   s.acked_to = offset_of(direction, ack);
   s.acked_ns = at.time_ns;
@@ -115,9 +117,12 @@ void SegmentOrder::deliver_held(int direction, Stamp now) {
   s.waited = 0;
   s.since_ns = h.stamp.time_ns;
   const std::uint64_t skip = s.next - node.key();
-  if (skip < h.wire)
-    deliver(direction, Bytes(h.bytes).subspan(std::min<std::size_t>(skip, h.bytes.size())),
-            h.wire - static_cast<std::uint32_t>(skip), h.stamp, now.packet > 0 ? now : h.stamp);
+  if (skip >= h.wire) return;
+  if (h.stamp.packet > s.latest.packet) s.latest = h.stamp;
+  may_have_been_blocked_ = h.received < s.lost_to;
+  deliver(direction, Bytes(h.bytes).subspan(std::min<std::size_t>(skip, h.bytes.size())),
+          h.wire - static_cast<std::uint32_t>(skip), h.stamp, now.packet > 0 ? now : s.latest);
+  may_have_been_blocked_ = false;
 }
 
 /// All whose turn it is, in both directions.
@@ -140,6 +145,8 @@ void SegmentOrder::give_up(int direction, Stamp now) {
   Stream& s = streams_[direction];
   if (const std::uint64_t from = s.next, to = s.held.begin()->first; to > from) {
     s.next = to;
+    s.lost_to = static_cast<std::int64_t>(to);
+    s.latest = {};
     to_.on_missing(direction, from, to - from, false, s.held.begin()->second.stamp, now);
   } else {
     // It waits for bytes of the other direction that its sender has acknowledged: they were never captured. A capture of

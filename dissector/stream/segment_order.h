@@ -61,6 +61,10 @@ class SegmentOrder {
 
   [[nodiscard]] bool holds_segments() const noexcept { return !streams_[0].held.empty() || !streams_[1].held.empty(); }
 
+  /// For the bytes that are being delivered: they were captured behind a lost segment that their receiver had not yet
+  /// acknowledged. It may have waited for a retransmission that the capture lacks, so their time is unknown.
+  [[nodiscard]] bool may_have_been_blocked() const noexcept { return may_have_been_blocked_; }
+
   Got add(int direction, const Segment&);
   /// A packet of the other direction, with or without data, has this acknowledgement number.
   void acknowledged(int direction, std::uint32_t ack, Stamp) noexcept;
@@ -76,6 +80,7 @@ class SegmentOrder {
     std::uint32_t wire;
     std::uint32_t ack;
     Stamp stamp;
+    std::int64_t received;  // Stream::received when it was captured
   };
   struct Stream {
     bool begun = false;       // `base` is known
@@ -90,6 +95,9 @@ class SegmentOrder {
     std::uint32_t waited = 0;  // packets since something waits, or since the peer last asked for it
     std::int64_t since_ns = 0;
     std::int64_t acked_to = 0, acked_ns = 0;  // the first acknowledgement of bytes that are still missing
+    std::int64_t received = 0;                // the highest acknowledgement
+    std::int64_t lost_to = 0;                 // the end of the latest hole that was given up
+    Stamp latest;                             // of the held segments that were delivered since then
   };
   /// Its sender had bytes of the other direction that have not come out yet.
   [[nodiscard]] bool answers_what_is_missing(int direction, std::uint32_t ack) const noexcept;
@@ -101,6 +109,7 @@ class SegmentOrder {
 
   OrderedBytes& to_;
   Stream streams_[2];
+  bool may_have_been_blocked_ = false;
 };
 
 }  // namespace kparse::dissector

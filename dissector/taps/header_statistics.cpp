@@ -50,7 +50,9 @@ struct HeaderCounter : RecordSink {
 void count_header_names(void* with, const RecordSet& set) {
   auto& counter = *static_cast<HeaderCounter*>(with);
   counter.topic = one_line(topic_label(set, counter.pinfo), counter.pinfo);
-  counter.direction = set.produced() ? "produced" : "fetched";
+  const Exchange* const exchange = set.message->exchange;
+  const bool by_follower = exchange != nullptr && exchange->by_follower.value_or(false);
+  counter.direction = set.produced() ? "produced" : by_follower ? "replicated" : "fetched";
   read_records(set.bytes, record_options(), listener_scratch(), counter);
 }
 

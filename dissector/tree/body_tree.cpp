@@ -7,9 +7,11 @@
 #include "hidden_credentials.h"
 #include "item_writer.h"
 #include "items.h"
+#include "preferences.h"
 #include "protocol/dump/payload.h"
 #include "protocol/schema/credentials.h"
 #include "protocol/schema/secrets.h"
+#include "protocol/schema/value_credentials.h"
 #include "request_secrets.h"
 #include "schema_fields.h"
 #include "wanted.h"
@@ -68,6 +70,7 @@ bool holds_secret(const BodyItems& b) noexcept {
 
 bool has_secret_in_text(const BodyItems& b) {
   return std::ranges::any_of(b.rows, [&b](const TreeNode& t) {
+    if (t.what == What::bytes) return !preferences.show_secrets && member_data_holds_credential(field(t.node), b.value(t));
     return t.what == What::string && shown_text(*b.body.pdu, field(t.node), text(b.value(t))) != text(b.value(t));
   });
 }

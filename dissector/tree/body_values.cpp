@@ -22,6 +22,7 @@
 #include "preferences.h"
 #include "record_tree.h"
 #include "protocol/schema/secrets.h"
+#include "protocol/schema/value_credentials.h"
 #include "request_secrets.h"
 #include "schema_fields.h"
 #include "short_names.h"
@@ -281,7 +282,7 @@ void add_bytes(BodyItems& b, const TreeNode& t, proto_tree* tree) {
     }
     return;
   }
-  if (value.empty() || b.guide.kind_of(f) == PayloadKind::none) {
+  if (value.empty() || (b.guide.kind_of(f) == PayloadKind::none && !member_data_holds_credential(f, value))) {
     (void)add_plain_bytes(b, t, tree);
     return;
   }

@@ -134,7 +134,7 @@ Payload look(const Pdu& message, PayloadGuide& guide, const Field& f, Bytes valu
 
 void add_payload(const Body& around, const Payload& p, const PayloadGuide& guide, Bytes value, tvbuff_t* tvb, int at,
                  packet_info* pinfo, proto_tree* tree) {
-  const int length = static_cast<int>(value.size());
+  const int length = p.decoded.secret ? 0 : static_cast<int>(value.size());
   if (visible(tree) || asked_for(fields.payload)) {
     const std::string_view kind = name_of(p.kind);
     generated(proto_tree_add_string(tree, fields.payload, tvb, at, 0, text_for_item(kind, pinfo)));

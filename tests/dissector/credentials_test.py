@@ -96,6 +96,7 @@ class Planted(DissectorCase):
             {"key": "c", "value": json.dumps({"specversion": "1.0", "authorization": secret("CloudEvent")})},
             {"key": "d", "value": {"hex": (b"\xff\1\6Cookie" + struct.pack(">i", len(cookie)) + cookie).hex()}},
             {"key": "e", "value": f'\0\0\0\0\1["amqp://ann:{secret("JSON behind a schema id")}@mq.example"]'},
+            {"key": json.dumps(["jdbc", {"url": f"jdbc:pg://ann:{secret('URL in a key')}@db.example"}]), "value": "1"},
         ]
 
     def outputs(self, name, capture, *options):
@@ -144,7 +145,8 @@ class Planted(DissectorCase):
         ]
         inner, unasked = self.secret("Envelope"), self.secret("URL in an error message")
         refused = {"topics": [{"name": "t", "errorCode": 44, "errorMessage": f"No ldap://ann:{unasked}@dir.example"}]}
-        old = {"magic": 1, "records": [{"value": f"amqp://ann:{self.secret('magic 1')}@mq.example"}]}
+        old_records = [{part: f"amqp://ann:{self.secret(f'magic 1 {part}')}@mq.example"} for part in ("key", "value")]
+        old = {"magic": 1, "records": old_records}
         capture = self.crafted(
             alter_configs(configs, f"A value is not specified for key '{word}'"),
             alter_configs(by_form, None),
@@ -156,6 +158,18 @@ class Planted(DissectorCase):
             mss=300,
         )
         self.assert_hidden(capture, READABLE)
+
+    def test_urls_of_connect_workers(self):
+        def url(place):
+            return craft.text(f"http://ann:{self.secret(place)}@worker.example:8083/")
+
+        protocol = {"name": "default", "metadata": {"hex": (bytes(2) + url("worker's URL") + bytes(8)).hex()}}
+        assignment = {"hex": (bytes(4) + craft.text("m") + url("leader's URL") + bytes(12)).hex()}
+        join = {"groupId": "g", "protocolType": "connect", "protocols": [protocol]}
+        syncs = [{"request": "SyncGroup", "version": 3, "body": {"groupId": "g"}, "answer": {"assignment": assignment}}]
+        # The first SyncGroup precedes any sign of the protocol type.
+        steps = [*syncs, {"request": "JoinGroup", "version": 5, "body": join}, *syncs]
+        self.assert_hidden(self.crafted(*steps, mss=70))
 
     def test_broken_and_partial_batches(self):
         broken = batch(0, raw_record(self.secret("malformed record"), declared_headers=2))
@@ -194,7 +208,7 @@ PIECES = (
     *("-----BEGIN ", "RSA ", "PRIVATE KEY-----", "-----BEGIN PRIVATE KEY-----", "-----END"),
     *("Invalid value ", " for configuration ", "DEBUG"),
     *(":\\/\\/", "db:\\/\\/ann:", "\\/", "\\u0026", "\\u003d", "\\u0022", "|", ")", "]", "{", "}}", '["', "123456"),
-    *("://h;pwd={", "://h/?token", "Cookie:"),
+    *("://h;pwd={", "://h/?token", "Cookie:", r"db:\\/\\/ann:", r":\\\/\\\/", r"\\/", r"\\u0026", r"\\u003d"),
 )
 KEYS = {"k": "", "connector-a": '{"properties":', "status-a": '{"trace":', "session-key": '{"algorithm":1,"key":'}
 KEYS |= {"event": '{"specversion":"1.0","a":"', "wrapper": '{"headers":{"token":"', "schema": '\0\0\0\0\1{"a":"'}
@@ -244,6 +258,18 @@ class AsTheCommand(DissectorCase):
             [content(record) for record in records],
             [content(record) for record in self.command("records")],
             lambda shark: [content(json.loads(row)) for row in shark.values(self.path, "kparse.record.json")],
+        )
+
+    def test_keys(self):
+        # The search for a form's signs takes different paths by the size of the text and the place in it.
+        forms = ("://:X@", ":\\/\\/:X@", "jdbc:oracle:a/X@", "jdbc:h2:a;password=X", "-----BEGIN PRIVATE KEY-----X")
+        placed = [" " * before + form + '"' * after for form in forms for before in range(70) for after in (0, 3, 40)]
+        keys = placed + [self.some_text().replace("\n", " ") for _ in range(1000)]
+        self.crafted(traffic.produce([{"records": [{"key": key, "value": "v"} for key in keys]}]))
+        shown = [record["key"] for record in self.command("records")]
+        self.assertEqual(shown[: len(placed)], [key.replace("X", "*") for key in placed])
+        self.assert_same(
+            keys, shown, lambda shark: [json.loads(row)["key"] for row in shark.values(self.path, "kparse.record.json")]
         )
 
     def assert_same_strings(self, given, expected, field):

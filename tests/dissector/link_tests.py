@@ -12,8 +12,12 @@ def batch(offset=0, **changes):
 
 def links(c, *steps):
     """The pairs of steps that are linked, once for each record. Both directions must agree."""
+    return links_in(c, capture(c, *steps))
+
+
+def links_in(c, path):
     names = ("frame.number", "kparse.record.fetchedIn", "kparse.record.producedIn")
-    rows = c.fields(capture(c, *steps), *names, options=("-2",), filter="kparse.record")
+    rows = c.fields(path, *names, options=("-2",), filter="kparse.record")
     step = {row[0]: n for n, row in enumerate(rows)}
     forward = sorted((step[row[0]], step[to]) for row in rows for to in row[1].split(",") if to)
     equal(sorted((step[to], step[row[0]]) for row in rows for to in row[2].split(",") if to), forward)
@@ -43,6 +47,30 @@ def test_record_links(c):
     # After a truncation, the broker gives the same offset to another record.
     attempts = [produce(batch(), 70, append_time=time) for time in (5500, 6000)]
     equal(links(c, *attempts, fetch(same[2])), [(1, 2)] * 2)
+
+
+def test_links_of_two_clusters(c):
+    """Another address may be another cluster. Only an equal timestamp shows that it has the same record."""
+    other = {"records": [{"value": "c"}, {"value": "d"}], "timestamp": 9000}
+    appended = {"timestampType": "LogAppendTime", "timestamp": 6000}
+    cases = [
+        (produce(batch(magic=1), 70), batch(70, magic=1, **other), False),
+        (produce(batch(magic=1, codec="gzip"), 70), batch(70, magic=1, codec="gzip", **other), False),
+        (produce(batch(), 70), batch(70, magic=0, **other), False),
+        (produce(batch(magic=0), 70), batch(70, magic=0), False),
+        (produce(batch(), 70), batch(70, **other | appended), False),
+        (produce(batch(magic=1), 70), batch(70, magic=1), True),
+        (produce(batch(), 70), batch(70, codec="lz4"), True),
+        (produce(batch(), 70, append_time=6000), batch(70, **appended), True),
+    ]
+    connections = []
+    for n, (write, read, _) in enumerate(cases):
+        write["body"]["topicData"][0]["partitionData"][0]["index"] = n
+        write["answer"]["responses"][0]["partitionResponses"][0]["index"] = n
+        connections.append({"server": "10.0.1.1:9092", "begin": f"{2 * n}s", "steps": [write]})
+        connections.append({"server": "10.0.1.2:9092", "begin": f"{2 * n + 1}s", "steps": [fetch(read, partition=n)]})
+    expected = [(2 * n, 2 * n + 1) for n, case in enumerate(cases) if case[2]]
+    equal(links_in(c, c.craft("clusters.pcapng", {"connections": connections})), sorted(expected * 2))
 
 
 def test_offsets_and_delays(c):

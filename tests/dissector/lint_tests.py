@@ -16,7 +16,7 @@ MOST_PLACES = 5  # that `kparse lint` names of a finding
 OF_TCP = {'KP-APIV-NOREPLY', 'KP-CONN-CHURN', 'KP-FRAME-TLS', 'KP-IDLE-DROP', 'KP-NAGLE', 'KP-RETRANS',
           'KP-SASL-MISSING', 'KP-SEND-STALL', 'KP-SNAPLEN', 'KP-TLS', 'KP-VER-DROPPED', 'KP-ZEROWIN', 'KP-MTU',
           'KP-ONE-WAY', 'KP-SASL-CLOSED', 'KP-SASL-RAW', 'KP-TLS-ALERT', 'KP-TLS-CLOSED', 'KP-TLS-NO-SNI',
-          'KP-CONN-CLOSED'}
+          'KP-CONN-CLOSED', 'KP-COMMIT-EPOCH'}  # The last needs the SYN, to know that it has seen every epoch.
 
 # They ask how the connection ended, too: not all that they find is shown.
 OF_ENDS = {'KP-ADVERTISED', 'KP-DUP-PRODUCE', 'KP-NO-RESPONSE', 'KP-FRAME-TRUNC', 'KP-FRAME-BIG-RSP', 'KP-SILENT'}

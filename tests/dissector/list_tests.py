@@ -211,6 +211,14 @@ def test_old_topic_name_for_an_id(c):
     equal(c.count(capture(c, request), "kafka.topic_name"), 0)
 
 
+@in_both
+def test_header_statistics_keep_followers_apart(c):
+    read = fetch([{"records": RECORDS[:1]}])
+    path = capture(c, *({**read, "body": {"replicaId": replica}} for replica in (-1, 2, 3)))
+    text = run(c, path, "-q", "-z", "kparse_headers,tree").stdout
+    assert re.search(r"^  orders +3 .*\n   replicated +2 .*\n   fetched +1 ", text, re.M), text
+
+
 def test_header_statistics_by_direction(c):
     path = capture(c, produce([{"records": RECORDS}]), *[fetch([{"records": RECORDS[:1]}])] * 3)
     text = run(c, path, "-q", "-z", "kparse_headers,tree").stdout

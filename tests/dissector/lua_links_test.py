@@ -35,6 +35,7 @@ class Links(PlacesCase):
     def test_the_plugins_cases(self):
         for test in (
             link_tests.test_record_links,
+            link_tests.test_links_of_two_clusters,
             place_tests.test_record_places,
             place_tests.test_places_and_links_of_unlisted_records,
             viewing_tests.test_a_question_mark_is_one_character,

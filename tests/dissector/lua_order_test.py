@@ -2,13 +2,15 @@
 """The Lua dissector shows each captured record once, in whatever order the TCP segments were captured."""
 
 import random
+import re
 import struct
 from collections import Counter
 from pathlib import Path
 
 import craft
 from kit.encoding import crc32c, sized, string, varint
-from lua_case import ROOT, LuaCase, main
+from lua_case import PLUGIN, ROOT, LuaCase, main, needs_plugin
+from lua_wireshark import LuaWireshark
 
 REORDER = ("-o", "tcp.reassemble_out_of_order:TRUE")
 NO_ANALYSIS = ("-o", "tcp.analyze_sequence_numbers:FALSE")
@@ -127,6 +129,44 @@ class Order(LuaCase):
         before = [segment for segment in connection.segments if segment[0] < side]
         connection.segments = before + [large[index] for index in order]
         return connection
+
+    def test_a_response_time_includes_the_wait_for_earlier_bytes_or_is_absent(self):
+        """Packets are 10 ms apart. Each case has the times that responses may have, in ms."""
+        exchanges = [produce(n, f"k{n}", b"v") for n in range(3)]
+        connection = Connection(exchanges, lambda: 9999)
+        requests = [(*segment[:3], 0, DATA) for segment in connection.segments[::2]]
+        sent, size = len(connection.streams[0]), len(exchanges[0][1])
+        first, second, third = ((*segment[:3], sent, DATA) for segment in connection.segments[1::2])
+        start, end = (1, 2 * size, third[2][:9], sent, DATA), (1, 2 * size + 9, third[2][9:], sent, DATA)
+        asks, has_two, has_all = ((0, sent, b"", n * size, ACK) for n in (1, 2, 3))
+        cases = {
+            "retransmitted": ([*requests, first, third, asks, second, has_all], {0: 30, 1: 50}, {2: 40}),
+            "retransmitted unseen": ([*requests, first, third, asks, asks, has_all], {0: 30}, {}),
+            "dropped by the capture": ([*requests, first, has_two, third, has_all], {0: 30, 2: 30}, {}),
+            "reordered after a drop": ([*requests, first, has_two, end, start, has_all], {0: 30, 2: 40}, {}),
+            "a request that waited": ([*requests[::2], first, third], {0: 20}, {}),
+        }
+        sharks = [self.shark, *([self.enterContext(LuaWireshark(PLUGIN))] if PLUGIN else [])]
+        for name, (connection.segments, required, allowed) in cases.items():
+            self.write(connection.frames(), 10_000)
+            for shark in sharks:
+                for passes in ("-2",), ():
+                    with self.subTest(name, plugin=shark is not self.shark, passes=passes):
+                        text = shark.read(self.path, *passes)
+                        found = {int(n): float(ms) for n, ms in re.findall(r"id (\d+), ([\d.]+) ms", text)}
+                        self.assertLessEqual(found.items(), (required | allowed).items())
+                        if passes:
+                            self.assertLessEqual(required.items(), found.items())
+
+    @needs_plugin
+    def test_the_plugin_reports_segments_from_before_its_first(self):
+        connection = self.three_messages([2, 3, 0, 1, 4, 5])
+        connection.handshake = []
+        self.write(connection.frames())
+        self.assertEqual(sorted(self.keys("-2")), ["k0", "k1", "k2"])
+        with LuaWireshark(PLUGIN) as plugin:
+            done = plugin.run("-n", "-2", "-r", plugin.readable(self.path))
+        self.assertIn("packet 3: Records may be missing. A segment belongs before", done.stderr)
 
     def test_any_order_gives_each_record_once(self):
         rng, frames, expected = random.Random(1), [], []

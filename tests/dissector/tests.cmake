@@ -45,14 +45,14 @@ if(TARGET kparse_plugin AND TARGET kparse_command AND Python3_FOUND AND NOT KPAR
       header_statistics flow_graph
       broken_records broken_messages mutated_records info_marks_malformed_messages whole_records_of_a_cut_batch draft_produce header_fields records_as_json
       typed_headers datadog_trace_id headers_read_the_same_in_every_view follow_stream
-      record_preferences json_without_content_type builtin_protocol_name transcript record_links offsets_and_delays
+      record_preferences json_without_content_type builtin_protocol_name transcript record_links links_of_two_clusters offsets_and_delays
       topic_id_names stored_tables tls_on_a_kafka_port ordinary_fetch_is_whole detail_goes_before_records
       wide_message_keeps_its_partitions batches_share_a_byte_tab order_of_visits one_pass one_pass_of_real_captures
       quiet_connections the_port_names_the_client cut_message preferences_take_effect_at_once aborted_records
       a_question_mark_is_one_character
       records_are_listed_first list_agrees_with_the_body list_says_what_it_leaves_out listed_header_needs_no_setting
       visible_rows_serve_every_api lengths_are_shown_when_wrong_or_wanted old_topic_name_for_an_id
-      header_statistics_by_direction drafts_in_the_list list_fields_cover_a_large_message
+      header_statistics_by_direction header_statistics_keep_followers_apart drafts_in_the_list list_fields_cover_a_large_message
       each_record_appears_once rows_cover_their_bytes json_members_have_one_row short_names_of_records
       counts_do_not_look_like_values wrong_crc_is_never_intact text_stays_text
       record_places links_in_the_list places_and_links_of_unlisted_records errors_stay_with_their_partitions
