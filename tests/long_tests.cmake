@@ -5,9 +5,9 @@
 set(api_memory_test_extended OutOfMemory.OnFirstUse OutOfMemory.EachSample)
 set(api_memory_test_slow OutOfMemory.EveryAllocationOfARun)
 set(api_memory_test_short ${api_memory_test_extended} ${api_memory_test_slow})
-set(diagnose_test_extended PlantedMistakes.AreNamedInMessages)
-set(diagnose_test_short ${diagnose_test_extended})
-list(APPEND diagnose_test_extended PlantedMistakes.AreNamedInPaddedBatches PlantedMistakes.AreNamedInPaddedMessages
+set(diagnose_test_slow PlantedMistakes.AreNamedInMessages)
+set(diagnose_test_short ${diagnose_test_slow})
+list(APPEND diagnose_test_slow PlantedMistakes.AreNamedInPaddedBatches PlantedMistakes.AreNamedInPaddedMessages
   RememberedMistakes.AreThoseOfAFullSearchInBatches RememberedMistakes.AreThoseOfAFullSearchInMessages
   WrongIntegers.AreCorrectedAmongPaddedVarints)
 
@@ -16,14 +16,14 @@ set(api_test_extended
   Merge.ShardsOfRealCapturesGiveTheWholeReport       # ShardsOfSamplesGiveTheWholeReport
   Snapshot.AfterEveryPacket Snapshot.OfRealCaptures  # Every100PacketsOfTheSamples
   Storage.RealCapturesRenderAlikeAfterARoundTrip)    # SamplesRenderAlikeAfterARoundTrip
-set(cli_inputs_test_extended Inputs.CutInTheFirstKilobyte)              # CutEverywhereInOnePass
-set(lint_fixtures_test_extended Routine.EachFixtureAfterItsHealthyTwin) # StepsOfAllFixturesMixed
-set(no_memory_test_extended NoMemory.EveryAllocationOfAnAnalysis)       # EveryCallStackOfAnAnalysis
-set(tls_captures_test_extended TlsLoss.each_packet_once)                # random_packets
-set(tls_test_extended TlsHostile.randoms_through_the_fuzz_targets)      # the_corpus_of_the_fuzz_targets
+set(cli_inputs_test_slow Inputs.CutInTheFirstKilobyte)                  # CutEverywhereInOnePass
+set(lint_fixtures_test_slow Routine.EachFixtureAfterItsHealthyTwin)     # StepsOfAllFixturesMixed
+set(no_memory_test_slow NoMemory.EveryAllocationOfAnAnalysis)           # EveryCallStackOfAnAnalysis
+set(tls_captures_test_slow TlsLoss.each_packet_once)                    # random_packets
+set(tls_test_slow TlsHostile.randoms_through_the_fuzz_targets)          # the_corpus_of_the_fuzz_targets
 
 # This test has no short form, because it must use up the fixed search budget of a whole run.
-set(lint_tables_test_extended Diagnoser.TheSearchOfARunIsBounded)
+set(lint_tables_test_slow Diagnoser.TheSearchOfARunIsBounded)
 
 # kparse_discover_tests(PROGRAM PROPERTY...): registers each test in its part. The properties are for the quick ones.
 function(kparse_discover_tests program)

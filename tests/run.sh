@@ -5,10 +5,10 @@
 # usage: tests/run.sh [--full | PART...]
 #   quick       the default: the unit tests, the command's conformance tests on the repository's data, and a few tests of the
 #               command, the library and both dissectors. It reuses the build of tools/demo.sh
-#   extended    what CI runs after that: the longer tests, Python, the optional data, the linters and the type checker,
+#   extended    what CI runs after that: more short tests, Python, the optional data, the linters and the type checker,
 #               and the byte readers under ASan and UBSan
-#   slow        the other tests: Chromium, Java interop, real brokers and a registry, the released C++ programs, and the
-#               plugin on real captures
+#   slow        the tests that take ten seconds or more, among them instruction budgets, Chromium, Java interop, real
+#               brokers and a registry, the released C++ programs, and the plugin on real captures
 #   analyzer    clang's static analyzer
 #   sanitizers  the tests under ASan and UBSan, and fuzzing
 #   threads     ThreadSanitizer

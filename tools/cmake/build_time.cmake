@@ -73,7 +73,8 @@ set(fmt_header <fmt/format.h>)
 if(TARGET kparse_fmt_definitions)
   set(fmt_header ${PROJECT_SOURCE_DIR}/libkparse/package/fmt/instances.h)
 endif()
-kparse_precompile(kparse_analysis_common libkparse "analysis_.*" <absl/container/flat_hash_map.h> ${fmt_header}
+# The assertions of Debian 12's Abseil need <cstdint>, which it does not include.
+kparse_precompile(kparse_analysis_common libkparse "analysis_.*" <cstdint> <absl/container/flat_hash_map.h> ${fmt_header}
   <kparse/events.h>)
 if(KPARSE_TOOLS)
   kparse_precompile(kparse_tool_cli tools "main|tool_.*" ${fmt_header} <kparse/events.h>)

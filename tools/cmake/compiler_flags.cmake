@@ -54,7 +54,12 @@ if(PROJECT_IS_TOP_LEVEL)
   if(CCACHE)
     set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE})
     # It caches what uses a precompiled header only with this setting and -fpch-preprocess.
-    set(ccache_with_pch env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
+    set(ccache_with_pch env CCACHE_SLOPPINESS=pch_defines,time_macros)
+    if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+      # It cannot tell that a script named c++ is GCC, and then reuses nothing once a header has a new time stamp.
+      list(APPEND ccache_with_pch CCACHE_COMPILERTYPE=gcc)
+    endif()
+    list(APPEND ccache_with_pch ${CCACHE})
   endif()
   # gcc collects garbage from 128 MiB on, which frees little.
   add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)

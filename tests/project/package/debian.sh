@@ -1,11 +1,13 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
 # Installs the Debian packages in FOLDER, uses each, and removes them. Run it as root in a Debian 12 that you can
-# throw away, such as a container.
+# throw away, such as a container. It needs micromamba, unless the toolchain of tools/toolchain.sh is there.
 # usage: tests/project/package/debian.sh FOLDER
 set -euo pipefail
 folder=$(realpath "${1:?usage: tests/project/package/debian.sh FOLDER}")
 cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
+# shellcheck source=tools/packages.sh
+. tools/packages.sh
 export DEBIAN_FRONTEND=noninteractive
 install() { apt-get install -y -qq --no-install-recommends "$@" >/dev/null; }
 has() { grep "$1" >/dev/null || { echo "The output lacks: $1" >&2; return 1; }; }
@@ -30,7 +32,8 @@ tshark -G plugins | has '^kparse\.so'
 tshark -C Kafka -r samples/captures/java-4.3-headers-lz4.pcap -Y kparse | has Produce
 tshark -D | has kafka-proxy
 
-install "$folder"/libkparse*.deb g++ cmake ninja-build
+install "$folder"/libkparse*.deb g++ ninja-build
+install_toolchain
 cmake -G Ninja -S tests/project/package -B "$box/cmake" >/dev/null
 cmake --build "$box/cmake" >/dev/null
 "$box/cmake/user" | has ApiVersions

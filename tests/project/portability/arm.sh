@@ -19,7 +19,7 @@ executed_crc_instructions() {
   done | sort -u | xargs
 }
 for compiler in aarch64-linux-gnu-g++ "clang++ --target=aarch64-linux-gnu"; do
-  $compiler -std=c++23 -O2 -Wall -Wextra -Werror -static -Ilibkparse/{include,src} tests/project/portability/arm/crc.cpp \
+  $compiler -std=c++2b -O2 -Wall -Wextra -Werror -static -Ilibkparse/{include,src} tests/project/portability/arm/crc.cpp \
     libkparse/src/base/wire/{crc,cpu}.cpp -o "$work/crc"
   used=$(executed_crc_instructions) || fail "$compiler: checksums"
   [ "$used" = "crc32b crc32cb crc32cx crc32x" ] || fail "$compiler: it executed only '$used'"

@@ -15,7 +15,7 @@ if [ -n "${KPARSE_WHEEL:-}" ]; then cp "$KPARSE_WHEEL" "$work"; else tools/packa
 root=$work/root
 mmdebstrap --quiet --variant=minbase --include=python3-venv bookworm "$root"
 # Debian's Python is too old, but brings the libraries that a Python needs.
-cp -aL "$(python3 -c 'import sys; print(sys.base_prefix)')" "$root/python"
+cp -aH "$(python3 -c 'import sys; print(sys.base_prefix)')" "$root/python"
 cp "$work"/*.whl "$root"
 cp samples/incidents/broker-stall.pcap.zst samples/captures/otel-traceparent.pcap "$root"
 xz "$root/otel-traceparent.pcap"

@@ -26,9 +26,11 @@ EXCEPTIONS = {
     "conformance_released_python_tables": "It tests the Python package.",
     "conformance_released_wireshark": "It tests the Wireshark plugin.",
     "hostile_hardening": "It reads the command's file.",
+    "package_runtime": "It reads the command's file.",
     "conformance_cases_need_output": "It runs the checks of the cases on empty output.",
     "incidents_conventions": "It reads the source files of the kinds of events.",
     "lint_real_advice": "It checks the advice in the source files against Kafka's tools.",
     "wireshark_lua_order": "It tests the Lua dissector.",
     "wireshark_lua_fuzz": "It fuzzes the Lua dissector.",
+    "wireshark_lua_guesses": "It tests the Lua dissector.",
 }

@@ -121,11 +121,11 @@ class Linters:
     def luacheck(self) -> list[str]:
         return run(["luacheck", "--no-color", "--quiet", "--config", "dissector/lua/.luacheckrc"], self.lua)
 
-    def clang_tidy(self) -> list[str]:
+    def clang_tidy(self, analyzer: bool = False) -> list[str]:
         build = self.options.build.resolve()
         if not (build / "compile_commands.json").exists():
             return [f"{build} has no compile_commands.json: build it first, or name another build with --build"]
-        return Tidy(build, self.options.analyzer).findings({ROOT / file for file in self.cpp})
+        return Tidy(build, analyzer).findings({ROOT / file for file in self.cpp})
 
 
 STEPS: dict[str, Callable[[Linters], list[str]]] = {
@@ -138,6 +138,7 @@ STEPS: dict[str, Callable[[Linters], list[str]]] = {
     "shellcheck": Linters.shellcheck,
     "luacheck": Linters.luacheck,
     "clang-tidy": Linters.clang_tidy,
+    "analyzer": functools.partial(Linters.clang_tidy, analyzer=True),
 }
 
 
@@ -156,7 +157,7 @@ def main() -> int:
 
     linters = Linters(options)
     counts: Counter[str] = Counter()
-    for name in options.only or STEPS:
+    for name in options.only or [name for name in STEPS if options.analyzer or name != "analyzer"]:
         if name in options.without:
             continue
         start = time.monotonic()

@@ -93,6 +93,8 @@ def select_findings(output: str, files: set[Path]) -> list[str]:
 
 
 class Tidy:
+    """Runs either clang's static analyzer or all the other checks."""
+
     def __init__(self, build: Path, analyzer: bool) -> None:
         self.units = units_of_sources(build)
         self.work = build / "tidy"
@@ -100,7 +102,9 @@ class Tidy:
         # From release 22, the checks skip system headers, which more than halves the time. The analyzer gains nothing.
         program = "clang-tidy" if analyzer else shutil.which("clang-tidy-22") or "clang-tidy"
         self.command = [program, "--quiet", f"--config-file={ROOT}/.clang-tidy", "--header-filter=.*"]
-        if not analyzer:
+        if analyzer:
+            self.command.append("--checks=-*,clang-analyzer-*")
+        else:
             # Earlier releases take optional::value() for unchecked, and may never finish some functions.
             optionals = ",bugprone-unchecked-optional-access" if program != "clang-tidy" else ""
             self.command.append(f"--checks=-clang-analyzer-*{optionals}")
