@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 cmake_minimum_required(VERSION 4.4)
-project(kparse VERSION 0.7.0 LANGUAGES CXX DESCRIPTION "Kafka's wire protocol: library, Wireshark plugin, batch analyzer")
+project(kparse VERSION 0.8.0 LANGUAGES CXX DESCRIPTION "Kafka's wire protocol: library, Wireshark plugin, batch analyzer")
 
 # Debian's cross compilers, for Windows and arm64, are GCC 12.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16 AND NOT CMAKE_CROSSCOMPILING)

@@ -24,5 +24,5 @@ int main(int argc, char** argv) {
   for (const auto& [key, api] : summary.traffic->apis)
     std::cout << "api " << key << ' ' << api.requests << ' ' << api.queue_measured << '\n';
   for (const Incident& incident : found.list)
-    std::cout << "incident " << incident.cause << ' ' << !incident.common_reasons.empty() << '\n';
+    std::cout << "incident " << incident.cause << '\n';
 }
