@@ -25,40 +25,40 @@ enum Members : std::uint8_t { neither = 0, group = 1, number = 2 };
 struct Conversion {
   std::string_view signal, kind;
   int members;
+  bool failure;
   /// For a line. The three numbers are an episode's count, its peak if that is a time, and its length.
   std::uint64_t least_count;
   std::int64_t least_peak_ns, least_ns;
-  bool failure;
   /// With the fields {0} to {2} for the same three, {3} for its total, and {4} for its mean time.
   std::string_view figures;
 };
 
 constexpr Conversion conversions[] = {
-    {"refusing", "connect-failed", neither, 3, 5 * second, 0, true, "{0} SYNs got a reset"},
-    {"unreachable", "unacknowledged", neither, 2, 0, 2 * second, true, "{0} retransmissions got no acknowledgement"},
-    {"black-hole", "unacknowledged", neither, 1, 0, 0, true, "large segments were lost on {0} connections"},
-    {"stuck-streams", "unacknowledged", neither, 1, 0, 0, true,
+    {"refusing", "connect-failed", neither, true, 3, 5 * second, 0, "{0} SYNs got a reset"},
+    {"unreachable", "unacknowledged", neither, true, 2, 0, 2 * second, "{0} retransmissions got no acknowledgement"},
+    {"black-hole", "unacknowledged", neither, true, 1, 0, 0, "large segments were lost on {0} connections"},
+    {"stuck-streams", "unacknowledged", neither, true, 1, 0, 0,
      "missing bytes stayed unacknowledged on {0} connections"},
-    {"losing", "retransmissions", neither, 8, 0, 0, true, "TCP had to recover {0} segments"},
-    {"slow-acks", "slow-acks", neither, 6, 0, 5 * second, false, "{0} TCP acknowledgements took {4} on average"},
-    {"not-reading", "full-window", neither, 3, 0, 10 * second, true, "a consumer's TCP window was zero {0} times"},
-    {"failed-connections", "closed-by-server", neither, 3, 0, 0, true, "{0} connections ended early, at either side"},
-    {"connection-storm", "new-connections", neither, 30, 0, 10 * second, true, "{0} connections were opened"},
-    {"silent", "no-response", number, 1, 2 * second, 0, true,
+    {"losing", "retransmissions", neither, true, 8, 0, 0, "TCP had to recover {0} segments"},
+    {"slow-acks", "slow-acks", neither, false, 6, 0, 5 * second, "{0} TCP acknowledgements took {4} on average"},
+    {"not-reading", "full-window", neither, true, 3, 0, 10 * second, "a consumer's TCP window was zero {0} times"},
+    {"failed-connections", "closed-by-server", neither, true, 3, 0, 0, "{0} connections ended early, at either side"},
+    {"connection-storm", "new-connections", neither, true, 30, 0, 10 * second, "{0} connections were opened"},
+    {"silent", "no-response", number, true, 1, 2 * second, 0,
      "the address sent nothing for {1}, while {0} requests waited"},
-    {"late", "no-response", number, 1, 2 * second, 0, true, "{0} responses were late, by up to {1}"},
-    {"late-replicated", "no-response", number, 1, 2 * second, 0, true, "{0} writes or commits were late, by up to {1}"},
-    {"slow-responses", "slow-responses", number, 6, 200 * millisecond, 8 * second, true,
+    {"late", "no-response", number, true, 1, 2 * second, 0, "{0} responses were late, by up to {1}"},
+    {"late-replicated", "no-response", number, true, 1, 2 * second, 0, "{0} writes or commits were late, by up to {1}"},
+    {"slow-responses", "slow-responses", number, true, 6, 200 * millisecond, 8 * second,
      "{0} responses took {4} on average"},
-    {"request-storm", "repeated-requests", neither, 150, 0, 10 * second, true, "{0} rapid requests moved no records"},
-    {"follower-pausing", "slow-follower", neither, 4, 0, 4 * second, true,
+    {"request-storm", "repeated-requests", neither, true, 150, 0, 10 * second, "{0} rapid requests moved no records"},
+    {"follower-pausing", "slow-follower", neither, true, 4, 0, 4 * second,
      "a follower paused {0} times, for up to {1}"},
-    {"fetches-behind", "short-responses", number, 0, 0, 0, true, "a reader fell behind by {3} offsets"},
-    {"commits-behind", "commits-trailing", group | number, 0, 0, 0, true, "the commits fell behind by {3} offsets"},
-    {"commits-still", "commits-stalled", group | number, 0, 0, 0, true,
+    {"fetches-behind", "short-responses", number, true, 0, 0, 0, "a reader fell behind by {3} offsets"},
+    {"commits-behind", "commits-trailing", group | number, true, 0, 0, 0, "the commits fell behind by {3} offsets"},
+    {"commits-still", "commits-stalled", group | number, true, 0, 0, 0,
      "the log grew by {3} offsets without a higher commit"},
-    {"flapping", "group-changes", group, 3, 0, 0, true, "a consumer left its group {0} times"},
-    {"waiting", "long-join", neither, 1, 5 * second, 0, false,
+    {"flapping", "group-changes", group, true, 3, 0, 0, "a consumer left its group {0} times"},
+    {"waiting", "long-join", neither, false, 1, 5 * second, 0,
      "{0} requests waited for others or a quota, for up to {1}"},
 };
 
