@@ -63,10 +63,12 @@ class FieldQueue {
   /// By stream, whether it got a response, and first sequence number.
   using Doubts = std::multimap<std::tuple<std::uint64_t, bool, std::int64_t>, Doubt>;
 
-  void wait(const RecordField& field);
+  // Callers are flattened, and each of these would bring them more copies of the reader.
+  [[gnu::noinline]] void wait(const RecordField& field);
+  [[gnu::noinline]] Doubts::iterator settle(Doubts::iterator doubt);
+
   void read_first();
   void settle_before(const model::IdempotentBatch& acknowledged);
-  Doubts::iterator settle(Doubts::iterator doubt);
 
   FieldReader& reader_;
   model::Resends resends_;

@@ -124,7 +124,8 @@ class ProduceHold {
     if (first) release(q, from, to);
   }
   /// The queue with the oldest field when more is held than the limit allows, else nullptr.
-  [[nodiscard]] Queue* surplus() { return held_ > limit_ ? longest_waiting() : nullptr; }
+  [[nodiscard]] Queue* surplus() { return is_over_limit() ? longest_waiting() : nullptr; }
+  [[nodiscard]] bool is_over_limit() const noexcept { return held_ > limit_; }
   /// Before an empty queue goes.
   void forget(Queue& q) {
     if (q.listed_) by_age_.erase(*q.listed_);

@@ -73,6 +73,10 @@ void RecordObserver::end_request(const ConversationInfo& c, const Request& r, co
 // The limit holds within a request too: each of its partitions has a copy of the topic's name.
 void RecordObserver::hold(const TopicRef& topic, std::int32_t partition, Bytes records) {
   hold_.add(conversation_->waiting, *request_, topic, partition, records);
+  if (hold_.is_over_limit()) give_surplus();
+}
+
+void RecordObserver::give_surplus() {
   while (ProduceHold::Queue* const q = hold_.surplus()) give_held(state_of(q->conversation), q->oldest()->serial);
 }
 
@@ -185,7 +189,7 @@ bool RecordObserver::take_cut_field(const RecordsSeen& r) {
   if (request_ && request_->answer_expected) {
     hold_.add(conversation_->waiting, *request_, r.topic, r.partition, bytes);
     ProduceHold::mark_cut(conversation_->waiting);
-    while (ProduceHold::Queue* const q = hold_.surplus()) give_held(state_of(q->conversation), q->oldest()->serial);
+    if (hold_.is_over_limit()) give_surplus();
   } else {
     take_field({r.via, r.topic, r.partition, bytes}, true);
   }

@@ -110,6 +110,7 @@ class RecordObserver final : public Observer, RoutineObserver {
   [[nodiscard]] bool has_stopped() const noexcept { return output_ != nullptr && !output_->wanted(); }
   /// Of the request at hand.
   void hold(const TopicRef&, std::int32_t partition, Bytes records);
+  [[gnu::noinline]] void give_surplus();
   [[nodiscard]] TopicRef named(const TopicRef& t) const { return {t.id ? cluster_.topic_name(t.id) : t.name, t.id}; }
   /// Of the current message.
   [[nodiscard]] RecordField field_of(Via, const TopicRef&, std::int32_t partition, Bytes records, bool cut) const;
