@@ -22,7 +22,7 @@ Error write_lz4(Bytes in, Writer& out, Lz4Header header) noexcept {
   if (LZ4F_isError(size)) return no_memory();
   // Magic 0 has the checksum of the magic number, too (KIP-57).
   if (header == Lz4Header::lenient)
-    to[lz4_header_size - 1] = static_cast<std::uint8_t>(xxh32({to, lz4_header_size - 1}) >> 8);
+    to[lz4_header_size - 1] = static_cast<std::uint8_t>(XXH32(to, lz4_header_size - 1, 0) >> 8);
   out.truncate(before + size);
   return {};
 }
