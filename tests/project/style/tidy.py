@@ -102,6 +102,9 @@ class Tidy:
         # From release 22, the checks skip system headers, which more than halves the time. The analyzer gains nothing.
         program = "clang-tidy" if analyzer else shutil.which("clang-tidy-22") or "clang-tidy"
         self.command = [program, "--quiet", f"--config-file={ROOT}/.clang-tidy", "--header-filter=.*"]
+        if program != "clang-tidy":
+            # Debian's own standard library, whatever clang is configured for. That of GCC 16 takes longer to parse.
+            self.command.append("--extra-arg=--no-default-config")
         if analyzer:
             self.command.append("--checks=-*,clang-analyzer-*")
         else:
