@@ -36,7 +36,7 @@ int overall_status(std::initializer_list<int> statuses) noexcept {
     if (status == status_input) return 1;
     return status == status_findings ? 2 : 3;
   };
-  return std::ranges::max(statuses, {}, weight);
+  return *std::ranges::max_element(statuses, {}, weight);
 }
 
 int check_status(Context& context, const Check& check, int status) {
