@@ -60,6 +60,8 @@ def clang_flags(command: str) -> tuple[str, ...]:
             flags += [word, next(words)]
         elif word.startswith(("-D", "-U", "-I", "-std=", "-W")) and not re.match("-W(no-)?error|-Winvalid-pch", word):
             flags.append(word.replace("++23", "++2b"))  # clang 14 knows only the older name
+    if "-Dkparse_python_EXPORTS" in flags:
+        flags.append("-D_Py_USE_GCC_BUILTIN_ATOMICS=1")  # Under clang-tidy 14, Python.h fails to detect them.
     return tuple(flags)
 
 
