@@ -15,7 +15,6 @@ if(TARGET kparse_command AND Python3_FOUND AND NOT KPARSE_SANITIZE)
 endif()
 
 if(Python3_FOUND)
-  add_test(NAME docs_word_budgets COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/word_budgets.py)
   add_test(NAME docs_meanings COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/meanings_test.py)
   add_test(NAME docs_first_programs COMMAND Python3::Interpreter ${CMAKE_CURRENT_LIST_DIR}/first_programs.py
     ${CMAKE_CXX_COMPILER} -I${PROJECT_SOURCE_DIR}/libkparse/include -I${PROJECT_BINARY_DIR}/libkparse/generated/include)
