@@ -36,7 +36,7 @@ jobs:
         with:
           fetch-depth: 0 # The style check compares its list of exempt files with the history.
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2 # The scripts install GCC, CMake and Python with it.
+      - uses: mamba-org/setup-micromamba@v3 # The scripts install GCC, CMake and Python with it.
       - run: tools/demo.sh
       - run: tests/run.sh
       - run: tests/run.sh extended
@@ -49,7 +49,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: tools/demo.sh
       - run: python3 tests/project/first_run/sample_facts.py build/release/bin/kparse
 
@@ -79,9 +79,9 @@ jobs:
         with:
           persist-credentials: false
       - run: apt-get update -qq && apt-get install -y -qq --no-install-recommends ca-certificates
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: tools/windows.sh
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: windows
           path: |
@@ -98,7 +98,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: windows
           path: build/windows

@@ -32,13 +32,13 @@ jobs:
           persist-credentials: false
       - name: Check that the tag names the version in CMakeLists.txt
         run: grep -Fw "project(kparse VERSION ${GITHUB_REF_NAME#v}" CMakeLists.txt
-      - uses: mamba-org/setup-micromamba@v2 # The scripts install GCC, CMake and Python with it.
+      - uses: mamba-org/setup-micromamba@v3 # The scripts install GCC, CMake and Python with it.
       - run: tools/release.sh
       - name: Take the release notes from the changelog
         run: |
           awk -v heading="## ${GITHUB_REF_NAME#v}" '/^## / { inside = $0 == heading; next } inside' CHANGELOG.md |
             sed "s|](docs/|]($GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/docs/|g" >build/notes.md
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: release
           path: |
@@ -55,7 +55,7 @@ jobs:
           persist-credentials: false
       - run: tools/demo.sh
       - run: .github/bundle-macos.sh "build/kparse-${GITHUB_REF_NAME#v}-macos-arm64"
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: macos
           path: build/kparse-*-macos-arm64.tar.gz
@@ -74,10 +74,10 @@ jobs:
       GH_TOKEN: ${{ github.token }}
       GH_REPO: ${{ github.repository }}
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: release
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         if: needs.macos.result == 'success'
         with:
           name: macos
