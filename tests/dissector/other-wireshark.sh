@@ -40,8 +40,7 @@ if [ ! -x "$root/usr/bin/tshark" ]; then
   echo "Making a chroot of $suite in $root"
   rm -rf "$root.part"
   mkdir -p "$(dirname "$root")"
-  # The suite's Release file may be older than it says it is good for.
-  if ! mmdebstrap --quiet --variant=minbase --include="$packages" --aptopt='Acquire::Check-Valid-Until "false"' \
+  if ! mmdebstrap --quiet --variant=minbase --include="$packages" \
     --aptopt='Acquire::Languages "none"' "$suite" "$root.part" >"$root.log" 2>&1; then
     rm -rf "$root.part"
     tail -n 5 "$root.log"

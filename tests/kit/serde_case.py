@@ -12,7 +12,7 @@ from kit.kparse_case import SAMPLES, KparseCase
 from kit.paths import import_from
 
 VALUES = SAMPLES.parent / "values"
-FASTAVRO = "fastavro==1.14.0"
+FASTAVRO = "fastavro==1.17.0"
 
 
 def skip(why):

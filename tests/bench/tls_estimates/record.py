@@ -58,7 +58,7 @@ ln -sfn "$("$0/../../conformance/interop/broker_jars.sh" .)" lib
 mvn --quiet --batch-mode dependency:copy -Dartifact=name.neykov:extract-tls-secrets:4.0.0 -DoutputDirectory=.
 javac -cp 'lib/*' -d . "$0/clients/Client.java"
 [ -d venv ] || "{sys.executable}" -m venv venv
-venv/bin/pip install --quiet --disable-pip-version-check confluent-kafka==2.16.2
+venv/bin/pip install --quiet --disable-pip-version-check confluent-kafka==2.17.0
 npm install --silent --prefix . kafkajs@2.2.4
 cp "$0"/../../command/proxy/full/clients/go/go.* "$0/clients/franz.go" . && go build franz.go
 new="openssl req -x509 -newkey rsa:2048 -nodes"

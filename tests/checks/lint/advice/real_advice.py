@@ -19,7 +19,7 @@ from kit.tally import conclude_with_problems
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[3]
 TABLE = ROOT / "libkparse/src/checks/lint/text/settings.cpp"
-KAFKA, CONFLUENT_KAFKA = "4.4.0", "2.16.2"
+KAFKA, CONFLUENT_KAFKA = "4.4.0", "2.17.0"
 
 # Any other dotted word counts as a setting, so that a misspelled one cannot pass.
 NOT_SETTINGS = re.compile(

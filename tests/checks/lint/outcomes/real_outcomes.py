@@ -20,7 +20,7 @@ from real_programs import Broker
 
 ROOT = Path(__file__).resolve().parents[4]
 TABLE = ROOT / "libkparse/src/checks/lint/records/bad_batches.def"
-KAFKA, CONFLUENT_KAFKA = "4.4.0", "2.16.2"
+KAFKA, CONFLUENT_KAFKA = "4.4.0", "2.17.0"
 EVERYTHING = ["k0:1", "k1:1", "k2:1", "next:0", "after:0"]
 VERBS = {
     "reads it": "reads",
