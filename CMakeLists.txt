@@ -2,10 +2,13 @@
 cmake_minimum_required(VERSION 4.4)
 project(kparse VERSION 0.8.0 LANGUAGES CXX DESCRIPTION "Kafka's wire protocol: library, Wireshark plugin, batch analyzer")
 
-# Debian's cross compilers, for Windows and arm64, are GCC 12.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16 AND NOT CMAKE_CROSSCOMPILING)
-  message(FATAL_ERROR "kparse needs GCC 16 or later, but ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. "
-                      "Name a newer one in CXX, and configure again with --fresh.")
+set(required_gcc 16)
+if(CMAKE_CROSSCOMPILING)
+  set(required_gcc 15)  # The newest that conda-forge has for Windows and arm64.
+endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS required_gcc)
+  message(FATAL_ERROR "kparse needs GCC ${required_gcc} or later, but ${CMAKE_CXX_COMPILER} is "
+                      "${CMAKE_CXX_COMPILER_VERSION}. Name a newer one in CXX, and configure again with --fresh.")
 endif()
 
 set(CMAKE_CXX_STANDARD 23)  # The public headers also compile as C++20.
@@ -37,7 +40,7 @@ option(KPARSE_WERROR "Warnings are errors" OFF)
 option(KPARSE_FUZZ "Fuzz targets (clang): tests/robustness/fuzz/run.sh" OFF)
 
 set(CMAKE_UNITY_BUILD ${KPARSE_UNITY})
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 48)
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
 include(tools/cmake/compiler_flags.cmake)
 
 include(GNUInstallDirs)

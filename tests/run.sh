@@ -5,9 +5,9 @@
 # usage: tests/run.sh [--full | PART...]
 #   quick       the default: the unit tests, the command's conformance tests on the repository's data, and a few tests of the
 #               command, the library and both dissectors. It reuses the build of tools/demo.sh
-#   extended    what CI runs after that: more short tests, Python, the optional data, the linters and the type checker,
-#               and the byte readers under ASan and UBSan
-#   slow        the tests that take ten seconds or more, among them instruction budgets, Chromium, Java interop, real
+#   extended    what CI runs after that: more short tests, credentials, instruction budgets, Python, the optional data,
+#               the linters and the type checker, and the byte readers under ASan and UBSan
+#   slow        the other tests that take ten seconds or more, among them Chromium, Java interop, real
 #               brokers and a registry, the released C++ programs, and the plugin on real captures
 #   analyzer    clang's static analyzer
 #   sanitizers  the tests under ASan and UBSan, and fuzzing
@@ -134,7 +134,6 @@ packages="$build_packages $plugin_packages $quick_packages"
 if wants extended || wants slow || wants analyzer || wants sanitizers || wants threads; then
   packages+=" $test_packages $static_packages $style_packages $fuzz_packages"
 fi
-if wants extended; then packages+=" $windows_packages"; fi
 if wants slow; then packages+=" $browser_packages"; fi
 # shellcheck disable=SC2086  # a list of words
 require "installing packages" install_packages $packages

@@ -6,27 +6,25 @@
 . "$(dirname "${BASH_SOURCE[0]}")/toolchain.sh"
 
 case $(cat /etc/debian_version 2>/dev/null) in
-  1[3-9].* | forky/*) http_package=libllhttp-dev tidy_package='' ;;
-  12.*) http_package=libhttp-parser-dev tidy_package=clang-tidy-22 ;;  # It has no llhttp, and a slow clang-tidy.
-  *) http_package=libhttp-parser-dev tidy_package='' ;;
+  1[3-9].* | forky/*) http_package=libllhttp-dev ;;
+  *) http_package=libhttp-parser-dev ;;
 esac
 
 # What the plugin needs without the command.
 library_packages="g++ ninja-build pkg-config libisal-dev libsnappy-dev liblz4-dev libzstd-dev rapidjson-dev
   libfast-float-dev libutfcpp-dev libxxhash-dev libprotobuf-dev libprotoc-dev $http_package libcurl4-openssl-dev"
-build_packages="$library_packages libarchive-dev libasio-dev libpcap-dev zlib1g-dev libssl-dev libabsl-dev libfmt-dev
+build_packages="$library_packages libarchive-dev libasio-dev libpcap-dev zlib1g-dev libssl-dev libabsl-dev
   libcli11-dev libyaml-cpp-dev libtomlplusplus-dev libhowardhinnant-date-dev libutf8proc-dev
   dpkg-dev file"  # the last two for cpack
 plugin_packages="wireshark-dev"  # and Wireshark itself, where the plugin is to be used
 tshark_package=tshark
 quick_packages="libgtest-dev ccache mold tshark jq zstd"  # the default run of tests/run.sh
 test_packages="libbenchmark-dev time valgrind librdkafka-dev kcat openssl tcpdump iproute2"
-windows_packages="g++-mingw-w64-x86-64-posix"
 browser_packages="chromium"
-static_packages="clang-tidy"
+static_packages="clang-tidy-22"
 # ruff and mypy: tests/project/style/requirements.txt
-style_packages="clang clang-format $tidy_package shellcheck lua-check"
-fuzz_packages="clang libclang-rt-dev llvm"  # llvm: names in stack traces
+style_packages="clang-22 clang-format-22 shellcheck lua-check"
+fuzz_packages="clang-22 libclang-rt-22-dev llvm-22"  # llvm: names in stack traces
 
 is_macos() { [ "$(uname -s)" = Darwin ]; }
 
@@ -35,7 +33,7 @@ if is_macos; then
   PATH=$PATH:/opt/homebrew/bin:/Applications/Wireshark.app/Contents/MacOS
   # The compiler, zlib and libcurl come with Apple's Command Line Tools, which Homebrew requires.
   library_packages="cmake ninja pkgconf snappy lz4 zstd rapidjson fast_float utf8cpp xxhash protobuf llhttp"
-  build_packages="$library_packages libarchive asio libpcap openssl@3 abseil fmt cli11 yaml-cpp tomlplusplus
+  build_packages="$library_packages libarchive asio libpcap openssl@3 abseil cli11 yaml-cpp tomlplusplus
     howard-hinnant-date utf8proc"
   plugin_packages=''
   tshark_package=wireshark

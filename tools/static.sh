@@ -2,18 +2,20 @@
 # SPDX-License-Identifier: MIT
 # Builds the command as one static Linux binary, build/static-ARCHITECTURE/kparse. Runs on Debian 12.
 # usage: tools/static.sh [x86_64|arm64]
-# Without an argument it builds for this machine. For another architecture, Debian's libraries are unpacked in the build
-# folder, not installed.
+# Without an argument it builds for this machine. For another architecture, it needs micromamba, and Debian's
+# libraries are unpacked in the build folder, not installed.
 # The binary finds host names only in /etc/hosts and DNS, and users only in /etc/passwd. Its gzip batches are
 # slower. `extract`, and commands that read a pipe twice, need /proc and /dev/fd. SSL_CERT_FILE can replace --ca.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=tools/packages.sh
 . tools/packages.sh
+# shellcheck source=tools/packaging/cross_compiler.sh
+. tools/packaging/cross_compiler.sh
 
 case ${1:-$(uname -m)} in
-  x86_64 | amd64) name=x86_64 machine=x86_64 debian=amd64 ;;
-  arm64 | aarch64) name=arm64 machine=aarch64 debian=arm64 ;;
+  x86_64 | amd64) name=x86_64 machine=x86_64 debian=amd64 conda=linux-64 ;;
+  arm64 | aarch64) name=arm64 machine=aarch64 debian=arm64 conda=linux-aarch64 ;;
   *) echo "usage: tools/static.sh [x86_64|arm64]" >&2; exit 2 ;;
 esac
 work=$PWD/build/static-$name
@@ -37,20 +39,23 @@ unpack_libraries() {
   mv "$root.new" "$root"
 }
 
-cross=() strip=strip
+options=() strip=strip
 if [ $machine != "$(uname -m)" ]; then
-  install_packages "g++-${machine/_/-}-linux-gnu"
-  root=$work/root strip=$machine-linux-gnu-strip
+  install_cross_compiler $conda
+  root=$work/root strip=$cross-strip
   [ -d "$root" ] || unpack_libraries "$root"
   export PKG_CONFIG_SYSROOT_DIR=$root
   export KPARSE_ROOT=$root KPARSE_DEBS=$work/apt/archives
   export PKG_CONFIG_LIBDIR=$root/usr/lib/$machine-linux-gnu/pkgconfig:$root/usr/share/pkgconfig
-  cross=(-DCMAKE_SYSTEM_NAME=Linux "-DCMAKE_SYSTEM_PROCESSOR=$machine" "-DCMAKE_CXX_COMPILER=$machine-linux-gnu-g++"
+  # This compiler does not know Debian's folders for each architecture.
+  options=(-DCMAKE_SYSTEM_NAME=Linux "-DCMAKE_SYSTEM_PROCESSOR=$machine" "-DCMAKE_CXX_COMPILER=$cross-g++"
+    "-DCMAKE_CXX_FLAGS=-idirafter=/usr/include/$machine-linux-gnu -B\"$root/usr/lib/$machine-linux-gnu\""
+    "-DCMAKE_LIBRARY_ARCHITECTURE=$machine-linux-gnu"
     "-DCMAKE_SYSROOT=$root" -DCMAKE_FIND_ROOT_PATH_MODE_PROGRAM=NEVER)
 fi
 
-cmake -S . -B "$work" -G Ninja -DCMAKE_BUILD_TYPE=Release "-DCMAKE_CXX_FLAGS_RELEASE=-O2 -DNDEBUG" -DKPARSE_STATIC=ON \
-  -DKPARSE_TESTS=OFF -DKPARSE_PLUGIN=OFF -DMOLD=OFF "${cross[@]}" >/dev/null
+cmake -S . -B "$work" -G Ninja -DCMAKE_BUILD_TYPE=Release -DKPARSE_STATIC=ON \
+  -DKPARSE_TESTS=OFF -DKPARSE_PLUGIN=OFF -DMOLD=OFF "${options[@]}" >/dev/null
 cmake --build "$work" -j "$(nproc)" --target kparse_command
 "$strip" -o "$work/kparse" "$work/bin/kparse"
 {

@@ -31,7 +31,7 @@ else()
 endif()
 
 # Instructions per packet, frame and record, against a committed figure: of the optimised build only.
-if(Python3_FOUND AND TARGET kparse_command AND CMAKE_BUILD_TYPE STREQUAL "RelWithDebInfo" AND NOT KPARSE_SANITIZE)
+if(Python3_FOUND AND TARGET kparse_command AND CMAKE_BUILD_TYPE MATCHES "^(Release|RelWithDebInfo)$" AND NOT KPARSE_SANITIZE)
   add_test(NAME bench_instructions COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_LIST_DIR}/instructions.py $<TARGET_FILE:kparse_command>)
   set_tests_properties(bench_instructions PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 300)
 endif()

@@ -64,7 +64,7 @@ mkdir "$root/kparse/source"
 cp -a CMakeLists.txt CHANGELOG.md LICENSE libkparse dissector tools "$root/kparse/source/"
 
 inside() { chroot "$root" env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/tmp LC_ALL=C.UTF-8 "$@"; }
-inside cmake -S /kparse/source -B /kparse/build -G Ninja -DCMAKE_BUILD_TYPE=RelWithDebInfo -DKPARSE_TOOLS=OFF \
+inside cmake -S /kparse/source -B /kparse/build -G Ninja -DCMAKE_BUILD_TYPE=Release -DKPARSE_TOOLS=OFF \
   -DKPARSE_SERDE=ON -DKPARSE_TESTS=OFF -DKPARSE_PLUGIN_ANY_VERSION=ON >/dev/null
 inside cmake --build /kparse/build --target kparse_plugin -j "$(nproc)"
 

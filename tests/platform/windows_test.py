@@ -72,9 +72,10 @@ class Windows(KparseCase):
         return r"\\localhost\share"
 
     def test_it_needs_only_libraries_of_windows(self):
-        headers = subprocess.check_output(["x86_64-w64-mingw32-objdump", "-p", EXE], text=True).lower()
-        needed = set(re.findall(r"dll name: (.*)\.dll", headers))
-        self.assertEqual(needed - {"advapi32", "bcrypt", "msvcrt", "user32", "ws2_32"}, {"kernel32"})
+        headers = subprocess.check_output(["objdump", "-p", EXE], text=True).lower()
+        # From Windows 10, the C runtime is a part of the system.
+        needed = {name for name in re.findall(r"dll name: (.*)\.dll", headers) if "api-ms-win-crt-" not in name}
+        self.assertEqual(needed - {"advapi32", "bcrypt", "user32", "ws2_32"}, {"kernel32"})
 
     def test_parts_of_paths(self):
         for path, parts in {

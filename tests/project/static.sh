@@ -15,7 +15,6 @@ cmake --build $work --target libkparse/generated/schema_tables.cpp >$work/log ||
 cmake -DIN=libkparse/src/checks/lint/errors/error_severity.txt -DOUT=$work/libkparse/generated-lint/error_severity_table.inc \
   -P libkparse/src/checks/lint/errors/gen/error_severity.cmake || exit 2
 sed -i 's/ -mstringop-strategy=[a-z]*//; s/ -fno-devirtualize-speculatively//; s/ --param=[^ ]*//g' $work/compile_commands.json  # gcc's alone
-sed -i 's/++23 /++2b /' $work/compile_commands.json  # clang 14 knows only the older name
 
 if [ $# -gt 0 ]; then
   files=("$@")
@@ -25,7 +24,7 @@ fi
 
 check() {
   local log
-  log=$(clang-tidy --quiet -p build/static "$1" 2>&1) && return
+  log=$(clang-tidy-22 --quiet --extra-arg=--gcc-install-dir="$(dirname "$(g++ -print-libgcc-file-name)")" -p build/static "$1" 2>&1) && return
   printf 'WRONG %s\n%s\n' "$1" "$(grep -vE '^[0-9]+ warnings? ' <<<"$log")"
 }
 export -f check

@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: MIT
 # How every target is compiled and linked: warnings, tuning, sanitizers, hardening, and the compiler cache.
+if(PROJECT_IS_TOP_LEVEL)  # The instruction budgets and all figures are for -O2.
+  string(REPLACE -O3 -O2 CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
+endif()
 set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -g1 -DNDEBUG")
 set(CMAKE_CXX_FLAGS_DEBUG "-O1 -g1")  # -O0 makes the sanitizer runs of the whole test data too slow
 add_compile_options(-Wall -Wextra -Wconversion -Wno-sign-conversion -Wshadow -Wnon-virtual-dtor)
 include(${CMAKE_CURRENT_LIST_DIR}/platform.cmake)
-# Debian 12's RapidJSON has an error in a template that nothing calls, and its Abseil includes the removed <ciso646>.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
-  add_compile_options(-Wno-template-body -Wno-cpp)
-endif()
+include(${CMAKE_CURRENT_LIST_DIR}/rapidjson.cmake)
+add_compile_options(-Wno-cpp)  # Debian 12's Abseil includes <ciso646>, which C++20 has removed.
 # -fno-plt takes a GOT entry for each function that is called, and arm64's libc.a can address only 4,096 entries.
 if(CMAKE_EXECUTABLE_FORMAT STREQUAL "ELF" AND NOT (KPARSE_STATIC AND CMAKE_SYSTEM_PROCESSOR STREQUAL "aarch64"))
   add_compile_options(-fno-plt)

@@ -10,7 +10,7 @@
 
 cross_packages=(g++ ninja-build pkg-config make perl dpkg-dev)
 protocol_sources=(zlib snappy lz4 libzstd fast-float utfcpp xxhash)
-command_sources=("${protocol_sources[@]}" abseil yaml-cpp http-parser fmtlib rapidjson cli11 tomlplusplus openssl
+command_sources=("${protocol_sources[@]}" abseil yaml-cpp http-parser rapidjson cli11 tomlplusplus openssl
   howardhinnant-date utf8proc)
 
 # write_toolchain SYSTEM PROCESSOR [LINE...]: writes $prefix/toolchain.cmake, with which CMake finds only these libraries.
@@ -34,6 +34,7 @@ set(ENV{PKG_CONFIG_PATH} "")
 set(OPENSSL_USE_STATIC_LIBS ON)
 $(printf '%s\n' "${@:3}")
 END
+  cmp -s "$prefix"/toolchain.{new,cmake} || rm -rf "$prefix/licences"  # Another compiler must build the libraries again.
   cmake -E copy_if_different "$prefix/toolchain.new" "$prefix/toolchain.cmake"
   rm "$prefix/toolchain.new"
 }
@@ -155,13 +156,7 @@ recipe_http-parser() {
   cp http_parser.h "$prefix/include"
 }
 
-recipe_fmtlib() { install_with_cmake -DFMT_{DOC,TEST}=OFF; }
-
-recipe_rapidjson() {
-  # This unused operator assigns to a constant, which clang refuses from version 19. Upstream has removed it.
-  sed -i '/GenericStringRef& operator=.*length = rhs.length/d' include/rapidjson/document.h
-  install_with_cmake -DRAPIDJSON_BUILD_{DOC,EXAMPLES,TESTS}=OFF
-}
+recipe_rapidjson() { install_with_cmake -DRAPIDJSON_BUILD_{DOC,EXAMPLES,TESTS}=OFF; }
 
 recipe_cli11() { install_with_cmake -DCLI11_BUILD_{DOCS,EXAMPLES,TESTS}=OFF; }
 

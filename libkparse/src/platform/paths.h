@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Paths as text. They are UTF-8 on Windows too, and no function here looks at a file.
 //
-// kparse does not use std::filesystem::path for this. With MinGW's gcc 12 it garbles non-ASCII names, and turns
-// \\server\share into a folder of the current drive.
+// kparse does not use std::filesystem::path for this. On Windows, libstdc++ takes \\server\share for a folder of the
+// current drive.
 #pragma once
 
 #include <string>

@@ -2,7 +2,7 @@
 // A thread_local object that has a destructor.
 #pragma once
 
-#ifdef __MINGW32__
+#if defined(__MINGW32__) && defined(__USING_POSIXTHREAD__)
 #include <pthread.h>
 #endif
 
@@ -10,9 +10,9 @@
 
 namespace kparse::platform {
 
-#ifdef __MINGW32__
-// When a thread ends, MinGW frees its thread_local objects before it runs their destructors. So the object is on the
-// heap. Its destructor finds every other thread_local variable as it is in a new thread.
+#if defined(__MINGW32__) && defined(__USING_POSIXTHREAD__)
+// With POSIX threads, as in MSYS2, MinGW frees a thread's thread_local objects before it runs their destructors. So the
+// object is on the heap. Its destructor finds every other thread_local variable as it is in a new thread.
 template <class T>
 class PerThread {
  public:

@@ -6,7 +6,8 @@
 # shellcheck source=tools/packaging/cross_libraries.sh
 . tools/packaging/cross_libraries.sh
 
-install_packages "${cross_packages[@]}" g++-aarch64-linux-gnu clang qemu-user
+install_packages "${cross_packages[@]}" clang-22 qemu-user
+install_cross_compiler linux-aarch64
 work=$PWD/build/arm prefix=$PWD/build/arm-libraries
 mkdir -p "$work"
 
@@ -14,12 +15,17 @@ mkdir -p "$work"
 # so the log is searched for the addresses of the instructions.
 executed_crc_instructions() {
   qemu-aarch64 -singlestep -d in_asm -D "$work/executed" "$work/crc" "$@" || return
-  aarch64-linux-gnu-objdump -d "$work/crc" | awk '$3 ~ /^crc32/ { print $1, $3 }' | while read -r address name; do
+  "$cross-objdump" -d "$work/crc" | awk '$3 ~ /^crc32/ { print $1, $3 }' | while read -r address name; do
     if grep -q "^0x0*$address" "$work/executed"; then echo "$name"; fi
   done | sort -u | xargs
 }
-for compiler in aarch64-linux-gnu-g++ "clang++ --target=aarch64-linux-gnu"; do
-  $compiler -std=c++2b -O2 -Wall -Wextra -Werror -static -Ilibkparse/{include,src} tests/project/portability/arm/crc.cpp \
+with_gcc() { "$cross-g++" "$@"; }
+with_clang() {
+  clang++-22 --target=aarch64-conda-linux-gnu --sysroot="$(with_gcc -print-sysroot)" --ld-path="$cross-ld" \
+    --gcc-install-dir="$(dirname "$(with_gcc -print-libgcc-file-name)")" "$@"
+}
+for compiler in gcc clang; do
+  with_$compiler -std=c++23 -O2 -Wall -Wextra -Werror -static -Ilibkparse/{include,src} tests/project/portability/arm/crc.cpp \
     libkparse/src/base/wire/{crc,cpu}.cpp -o "$work/crc"
   used=$(executed_crc_instructions) || fail "$compiler: checksums"
   [ "$used" = "crc32b crc32cb crc32cx crc32x" ] || fail "$compiler: it executed only '$used'"
@@ -28,7 +34,7 @@ for compiler in aarch64-linux-gnu-g++ "clang++ --target=aarch64-linux-gnu"; do
   [ -z "$used" ] || fail "$compiler: it executed $used after use_baseline_cpu()"
 done
 
-cc=aarch64-linux-gnu-gcc cxx=aarch64-linux-gnu-g++ ar=aarch64-linux-gnu-ar ranlib=aarch64-linux-gnu-ranlib optimisation=-O0
+cc=$cross-gcc cxx=$cross-g++ ar=$cross-ar ranlib=$cross-ranlib optimisation=-O0
 write_toolchain Linux aarch64 "set(CMAKE_EXE_LINKER_FLAGS_INIT -static)"
 build_libraries "${protocol_sources[@]}" rapidjson googletest
 cmake -S tests/project/portability/arm -B "$work" -G Ninja --toolchain "$prefix/toolchain.cmake" >/dev/null

@@ -4,6 +4,8 @@
 set -euo pipefail
 # shellcheck source=tools/packages.sh
 . tools/packages.sh
+# shellcheck source=tools/packaging/cross_compiler.sh
+. tools/packaging/cross_compiler.sh
 
 skip() {
   echo "Skipped: $1"

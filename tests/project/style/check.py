@@ -4,8 +4,7 @@
 
 The last line is "N checked, N wrong, N skipped" and counts steps. The exit status is 1 if a step found something.
 
-The linters are clang-format, clang-tidy, ruff, mypy, shellcheck and luacheck. clang-tidy needs a finished build, and
-finds unchecked access to a std::optional only if clang-tidy-22 is installed.
+The linters are clang-format, clang-tidy, ruff, mypy, shellcheck and luacheck. clang-tidy needs a finished build.
 """
 
 import argparse
@@ -101,7 +100,7 @@ class Linters:
         return exempt.history_problems(self.exempt)
 
     def clang_format(self) -> list[str]:
-        return run(["clang-format", *(["-i"] if self.options.fix else ["--dry-run", "--Werror"])], self.cpp)
+        return run(["clang-format-22", *(["-i"] if self.options.fix else ["--dry-run", "--Werror"])], self.cpp)
 
     def ruff_format(self) -> list[str]:
         return run([from_pypi("ruff"), "format", *([] if self.options.fix else ["--diff"])], self.python)

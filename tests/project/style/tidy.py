@@ -10,7 +10,6 @@ import hashlib
 import json
 import re
 import shlex
-import shutil
 import subprocess
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
@@ -23,8 +22,7 @@ from exempt import ROOT
 UNITY_INCLUDE = re.compile(r'^#include "(.*)"$', re.MULTILINE)
 # A message may have several lines, and ends with the name of its check.
 DIAGNOSTIC = re.compile(r"^(?:(\S.*?):\d+:\d+: )?(?:warning|error|fatal error): (?:.*\n)*?.*\[(.*)\]$", re.MULTILINE)
-# RapidJSON 1.1 has an error in a function that nothing calls. Newer compilers see it, and the checks run all the same.
-RAPIDJSON_ERROR = re.compile(r"rapidjson/document\.h:.* cannot assign to non-static data member 'length'")
+CLANG, TIDY = "clang++-22", "clang-tidy-22"
 FLAGS_WITH_VALUE = ("-isystem", "-U", "-D")
 UNIT_TIMEOUT_S = 900  # The data flow analysis of optionals can take exponential time on one function.
 
@@ -39,15 +37,17 @@ class Unit:
 
 # For what the build does not compile, such as programs that use the installed package.
 PUBLIC_FLAGS = ("-std=c++20", "-Wall", "-Wextra", f"-I{ROOT}/libkparse/include", f'-DKPARSE_SOURCE_DIR="{ROOT}"')
-MINGW = Path("/usr/lib/gcc/x86_64-w64-mingw32")
+MINGW = "x86_64-w64-mingw32"
 
 
 def windows_unit() -> Unit | None:
     """For the folders named windows, which no build for Linux compiles. None without MinGW."""
-    for headers in MINGW.glob("*-posix/include/c++"):
-        includes = ["-isystem", str(headers), "-isystem", str(headers / MINGW.name), f"-I{ROOT}/libkparse/src"]
-        includes += ["-idirafter", "/usr/include"]  # for libraries that are only headers
-        return Unit("windows", (*PUBLIC_FLAGS, f"--target={MINGW.name}", "-DWIN32_LEAN_AND_MEAN", *includes))
+    for mingw in ROOT.glob("build/cross-gcc-*/win-64"):
+        headers = next(mingw.glob(f"lib/gcc/{MINGW}/*/include/c++"))
+        includes = [f"-I{ROOT}/libkparse/src", "-nostdlibinc", f"-isystem{headers}", f"-isystem{headers / MINGW}"]
+        # The host's folder is for libraries that are only headers.
+        includes += [f"-idirafter{mingw / MINGW}/sysroot/usr/include", "-idirafter/usr/include"]
+        return Unit("windows", (*PUBLIC_FLAGS, "-std=c++23", f"--target={MINGW}", "-DWIN32_LEAN_AND_MEAN", *includes))
     return None
 
 
@@ -59,9 +59,7 @@ def clang_flags(command: str) -> tuple[str, ...]:
         if word in FLAGS_WITH_VALUE:
             flags += [word, next(words)]
         elif word.startswith(("-D", "-U", "-I", "-std=", "-W")) and not re.match("-W(no-)?error|-Winvalid-pch", word):
-            flags.append(word.replace("++23", "++2b"))  # clang 14 knows only the older name
-    if "-Dkparse_python_EXPORTS" in flags:
-        flags.append("-D_Py_USE_GCC_BUILTIN_ATOMICS=1")  # Under clang-tidy 14, Python.h fails to detect them.
+            flags.append(word)
     return tuple(flags)
 
 
@@ -89,8 +87,7 @@ def select_findings(output: str, files: set[Path]) -> list[str]:
     return [
         output[match.start() : end].rstrip()
         for match, end in zip(starts, ends, strict=False)
-        if ("clang-diagnostic-error" in match[2] and not RAPIDJSON_ERROR.search(match[0]))
-        or (match[1] and Path(match[1]).resolve() in files)
+        if "clang-diagnostic-error" in match[2] or (match[1] and Path(match[1]).resolve() in files)
     ]
 
 
@@ -101,20 +98,19 @@ class Tidy:
         self.units = units_of_sources(build)
         self.work = build / "tidy"
         self.work.mkdir(exist_ok=True)
-        # From release 22, the checks skip system headers, which more than halves the time. The analyzer gains nothing.
-        program = "clang-tidy" if analyzer else shutil.which("clang-tidy-22") or "clang-tidy"
-        self.command = [program, "--quiet", f"--config-file={ROOT}/.clang-tidy", "--header-filter=.*"]
-        if program != "clang-tidy":
-            # Debian's own standard library, whatever clang is configured for. That of GCC 16 takes longer to parse.
-            self.command.append("--extra-arg=--no-default-config")
-        if analyzer:
-            self.command.append("--checks=-*,clang-analyzer-*")
-        else:
-            # Earlier releases take optional::value() for unchecked, and may never finish some functions.
-            optionals = ",bugprone-unchecked-optional-access" if program != "clang-tidy" else ""
-            self.command.append(f"--checks=-clang-analyzer-*{optionals}")
+        checks = "-*,clang-analyzer-*" if analyzer else "-clang-analyzer-*,bugprone-unchecked-optional-access"
+        self.command = [
+            TIDY,
+            "--quiet",
+            f"--config-file={ROOT}/.clang-tidy",
+            "--header-filter=.*",
+            f"--checks={checks}",
+        ]
+        # The system's standard library lacks much of C++23.
+        libgcc = Path(subprocess.check_output(["g++", "-print-libgcc-file-name"], text=True).strip())
+        self.library_flag = f"--gcc-install-dir={libgcc.parent}"
         self.timeout_s = None if analyzer else UNIT_TIMEOUT_S
-        self.version = subprocess.check_output([program, "--version"], text=True)
+        self.version = subprocess.check_output([TIDY, "--version"], text=True)
 
     def unit_of(self, file: Path) -> Unit:
         """A header gets the unit of its own source file, or else of another source file in its folder."""
@@ -131,7 +127,9 @@ class Tidy:
         source.write_text(text)
 
         flags = [*unit.flags, f"-I{self.work.parent}/libkparse/generated/include"]  # PUBLIC_FLAGS know no build
-        listed = subprocess.run(["clang++", "-M", "-w", *flags, source], capture_output=True, text=True)
+        if unit.name != "windows":
+            flags.append(self.library_flag)
+        listed = subprocess.run([CLANG, "-M", "-w", *flags, source], capture_output=True, text=True)
         read = {Path(word).resolve() for word in shlex.split(listed.stdout.replace("\\\n", " "))[1:]}
         key = hashlib.sha256(self.version.encode())
         for path in [ROOT / ".clang-tidy", *sorted(read)]:

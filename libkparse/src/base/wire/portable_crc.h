@@ -4,6 +4,8 @@
 
 #if defined(__x86_64__)
 #include <nmmintrin.h>
+#elif defined(__AARCH64EL__)
+#include <arm_acle.h>
 #endif
 
 #include <array>
@@ -57,31 +59,19 @@ std::uint32_t by_table(Bytes data) noexcept {
   return ~static_cast<std::uint32_t>(state);
 }
 #elif defined(__AARCH64EL__)
-// Before version 16, clang's <arm_acle.h> offers these instructions only if the whole program requires them.
-#if defined(__clang__)
-#define KPARSE_CRC_TARGET "crc"
-#define KPARSE_CRC(gcc_name, clang_name) __builtin_arm_##clang_name
-#else
-#define KPARSE_CRC_TARGET "+crc"
-#define KPARSE_CRC(gcc_name, clang_name) __builtin_aarch64_##gcc_name
-#endif
-
 /// The processor must have Arm's CRC32 extension, which covers both polynomials.
 template <std::uint32_t Polynomial>
-[[gnu::target(KPARSE_CRC_TARGET)]] std::uint32_t by_instruction(Bytes data) noexcept {
+[[gnu::target("+crc")]] std::uint32_t by_instruction(Bytes data) noexcept {
   static_assert(Polynomial == castagnoli || Polynomial == ieee);
   std::uint32_t state = 0xffffffff;
   for (; data.size() >= 8; data = data.subspan(8)) {
     std::uint64_t word = 0;
     std::memcpy(&word, data.data(), sizeof word);
-    state = Polynomial == ieee ? KPARSE_CRC(crc32x, crc32d)(state, word) : KPARSE_CRC(crc32cx, crc32cd)(state, word);
+    state = Polynomial == ieee ? __crc32d(state, word) : __crc32cd(state, word);
   }
-  for (const std::uint8_t byte : data)
-    state = Polynomial == ieee ? KPARSE_CRC(crc32b, crc32b)(state, byte) : KPARSE_CRC(crc32cb, crc32cb)(state, byte);
+  for (const std::uint8_t byte : data) state = Polynomial == ieee ? __crc32b(state, byte) : __crc32cb(state, byte);
   return ~state;
 }
-#undef KPARSE_CRC
-#undef KPARSE_CRC_TARGET
 #endif
 
 }  // namespace kparse::portable_crc

@@ -37,7 +37,7 @@ FileStatus from_stat(const struct stat& status) noexcept {
 }
 
 bool lacks_permissions(const std::string& path, mode_t bits) noexcept {
-  struct stat status {};
+  struct stat status{};
   return ::stat(path.c_str(), &status) == 0 && (status.st_mode & bits) == 0;
 }
 
@@ -57,17 +57,17 @@ FileStatus status_of(const std::string& path) {
   // stat() would give the device of /dev, so that a guard could miss that two names are one file.
   if (const std::optional<int> descriptor = named_descriptor(path)) return status_of(*descriptor);
 #endif
-  struct stat status {};
+  struct stat status{};
   return ::stat(path.c_str(), &status) == 0 ? from_stat(status) : FileStatus();
 }
 
 FileStatus status_of(int descriptor) {
-  struct stat status {};
+  struct stat status{};
   return ::fstat(descriptor, &status) == 0 ? from_stat(status) : FileStatus();
 }
 
 bool is_link(const std::string& path) {
-  struct stat status {};
+  struct stat status{};
   return ::lstat(path.c_str(), &status) == 0 && S_ISLNK(status.st_mode);
 }
 

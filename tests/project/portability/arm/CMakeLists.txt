@@ -4,6 +4,7 @@ cmake_minimum_required(VERSION 4.4)
 project(kparse_arm_tests CXX)
 add_subdirectory(../../../.. kparse)
 find_package(GTest REQUIRED)
+include(${kparse_SOURCE_DIR}/tools/cmake/rapidjson.cmake)
 
 function(kparse_test name)
   cmake_parse_arguments(arg "" "" "SOURCES;USES" ${ARGN})

@@ -63,7 +63,7 @@ mode_t permitted_mode(mode_t wanted, const std::string& name, gid_t group, Reade
 }  // namespace
 
 Readers readers_of(const std::string& path) {
-  struct stat status {};
+  struct stat status{};
   const std::optional<int> descriptor = named_descriptor(path);
   if ((descriptor ? ::fstat(*descriptor, &status) : ::stat(path.c_str(), &status)) != 0 || !S_ISREG(status.st_mode))
     return {};
@@ -73,8 +73,8 @@ Readers readers_of(const std::string& path) {
 }
 
 bool grant_permissions(int descriptor, const std::string& former, Readers readers) {
-  struct stat own {};
-  struct stat earlier {};
+  struct stat own{};
+  struct stat earlier{};
   if (::fstat(descriptor, &own) != 0) return true;
   const std::string name = descriptor_name(descriptor);
   if (::stat(former.c_str(), &earlier) != 0) {
@@ -92,7 +92,7 @@ bool grant_permissions(int descriptor, const std::string& former, Readers reader
 }
 
 bool restrict_permissions(int descriptor, Readers readers) {
-  struct stat status {};
+  struct stat status{};
   if (::fstat(descriptor, &status) != 0) return false;
   if (!S_ISREG(status.st_mode)) return true;
   const bool changes_owner = readers.are_restricted() && !is_trusted_user(status.st_uid);
@@ -105,8 +105,8 @@ bool restrict_permissions(int descriptor, Readers readers) {
 }
 
 bool has_trusted_owner(const std::string& path) {
-  struct stat link {};
-  struct stat file {};
+  struct stat link{};
+  struct stat file{};
   return ::lstat(path.c_str(), &link) == 0 && ::stat(path.c_str(), &file) == 0 && is_trusted_user(link.st_uid) &&
          is_trusted_user(file.st_uid);
 }

@@ -68,7 +68,7 @@ void on_terminal_signal(int number) {
 }
 
 void catch_signal(int number) noexcept {
-  struct sigaction action {};
+  struct sigaction action{};
   action.sa_handler = on_terminal_signal;
   sigemptyset(&action.sa_mask);
   ::sigaction(number, &action, nullptr);
