@@ -50,7 +50,7 @@ mkdir "$folder" "$folder/lib"
 cp build/release/bin/kparse dissector/kparse.lua LICENSE "$folder"
 bundle "$folder/kparse"
 # These put code into the command by their headers or by static libraries.
-for formula in abseil asio cli11 fast_float fmt howard-hinnant-date llhttp lz4 rapidjson snappy tomlplusplus utf8cpp \
+for formula in abseil asio cli11 fast_float howard-hinnant-date llhttp lz4 rapidjson snappy tomlplusplus utf8cpp \
   utf8proc xxhash; do
   copy_licences $formula
 done

@@ -23,7 +23,7 @@ function(kparse_unoptimised name)
   endif()
 endfunction()
 
-# GoogleTest and the standard library are parsed once for all test programs. Only with gcc, which accepts a precompiled
+# GoogleTest and the public headers are parsed once for all test programs. Only with gcc, which accepts a precompiled
 # header under other macros and include paths. Without unity builds each file has to bring its own includes.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND KPARSE_UNITY)
   if(CCACHE)
@@ -31,13 +31,19 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND KPARSE_UNITY)
     add_compile_options(-fpch-preprocess)
   endif()
   add_compile_options(-Wno-error=invalid-pch)  # a program with other flags parses the headers itself
-  file(CONFIGURE OUTPUT test_headers.cpp CONTENT "")
-  add_executable(test_headers EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/test_headers.cpp)  # for a program's -fPIE
-  set_target_properties(test_headers PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
-  target_link_libraries(test_headers PRIVATE GTest::gtest_main)
-  target_precompile_headers(test_headers PRIVATE
-    <gtest/gtest.h> <algorithm> <chrono> <filesystem> <fstream> <functional> <map> <random> <span> <thread> <unordered_map>)
-  kparse_unoptimised(test_headers)
+  add_library(test_instances STATIC EXCLUDE_FROM_ALL precompiled/instances.cpp)
+
+  # kparse_test_headers(NAME HEADER...): the owner of a precompiled header. It is a program, for a program's -fPIE.
+  function(kparse_test_headers name)
+    file(CONFIGURE OUTPUT ${name}.cpp CONTENT "")
+    add_executable(${name} EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/${name}.cpp)
+    set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+    target_link_libraries(${name} PRIVATE kparse_private test_instances GTest::gtest_main)
+    target_precompile_headers(${name} PRIVATE ${PROJECT_SOURCE_DIR}/tools/cmake/standard_headers.h precompiled/common.h ${ARGN})
+    kparse_unoptimised(${name})
+  endfunction()
+  kparse_test_headers(test_headers)
+  kparse_test_headers(analysis_test_headers <kparse/analysis.h>)
 endif()
 
 # What the default run of tests/run.sh builds.
@@ -53,7 +59,12 @@ function(kparse_test name)
   target_compile_definitions(${name} PRIVATE KPARSE_SOURCE_DIR="${PROJECT_SOURCE_DIR}" KPARSE_BINARY_DIR="${CMAKE_BINARY_DIR}")
   kparse_unoptimised(${name})
   if(TARGET test_headers)
-    target_precompile_headers(${name} REUSE_FROM test_headers)
+    set(headers test_headers)
+    if(arg_USES MATCHES "analysis|kparse_tool_|fuzz_targets")
+      set(headers analysis_test_headers)
+    endif()
+    target_precompile_headers(${name} REUSE_FROM ${headers})
+    target_link_libraries(${name} PRIVATE test_instances)
   endif()
   add_dependencies(quick_tests ${name})
   # The part "extended" repeats only the programs that can read the optional data.

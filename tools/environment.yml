@@ -14,7 +14,6 @@ dependencies:
   - asio
   - cli11
   - fast_float
-  - fmt
   - howardhinnant_date
   - isa-l
   - libabseil
@@ -25,7 +24,7 @@ dependencies:
   - libutf8proc
   - lz4-c
   - openssl>=3
-  - rapidjson>1.1.0  # Release 1.1.0 does not compile with clang 19.
+  - rapidjson
   - snappy
   - tomlplusplus
   - utfcpp

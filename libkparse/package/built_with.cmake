@@ -44,7 +44,7 @@ list(PREPEND libraries "OpenSSL=${OPENSSL_VERSION}" "zlib=${ZLIB_VERSION_STRING}
 if(KPARSE_HAS_LIBPCAP AND PCAP_VERSION)
   list(PREPEND libraries "libpcap=${PCAP_VERSION}")
 endif()
-list(APPEND libraries "Abseil=${absl_VERSION}" "fmt=${fmt_VERSION}" "utf8proc=${UTF8PROC_VERSION}")
+list(APPEND libraries "Abseil=${absl_VERSION}" "utf8proc=${UTF8PROC_VERSION}")
 set(KPARSE_HTTP_LIBRARY "${KPARSE_HTTP_LIBRARY}" PARENT_SCOPE)  # for the Debian packages
 set(KPARSE_BUILT_FEATURES ${features} PARENT_SCOPE)
 set(KPARSE_BUILT_LIBRARIES ${libraries} PARENT_SCOPE)

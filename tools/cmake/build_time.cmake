@@ -16,13 +16,10 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")  # At -Og, it loses track of whether an
   kparse_optimise(-Wno-maybe-uninitialized kparse_tool_commands)
 endif()
 kparse_optimise("-O1;-foptimize-sibling-calls" kparse_lint_rare kparse_platform kparse_platform_process kparse_diagnose kparse_analysis_audit kparse_analysis_details kparse_analysis_diff kparse_analysis_groups
-  kparse_analysis_incidents kparse_analysis_kinds
+  kparse_analysis_incidents
   kparse_analysis_trace kparse_analysis_transactions
   kparse_tool_craft kparse_tool_decrypt kparse_tool_extract kparse_tool_proxy
   kparse_tool_relay kparse_tool_top)
-
-# Each unit of rules compiles the model's templates again.
-set_target_properties(kparse_lint kparse_lint_rare PROPERTIES UNITY_BUILD_BATCH_SIZE 90)
 
 # Of the copies of an inline function, a linker keeps the first, so the fully optimised units must come first.
 function(kparse_link_optimised_units_first command)
@@ -42,10 +39,11 @@ if(NOT (PROJECT_IS_TOP_LEVEL AND TARGET kparse_analysis AND KPARSE_UNITY AND CMA
 endif()
 
 # kparse_precompile(OWNER FOLDER PATTERN HEADER...): OWNER compiles the headers for the folder's matching libraries.
-# It must be at -O2: gcc 12 can crash on a header that was precompiled at a lower level.
+# The classes that the headers instantiate are then shared. The templates that their inline functions call are not: every
+# unit compiles those again, so keep such functions in source files.
 function(kparse_precompile owner folder pattern)
-  target_precompile_headers(${owner} PRIVATE <algorithm> <array> <charconv> <deque> <functional> <map> <memory>
-    <optional> <set> <span> <string> <unordered_map> <variant> <vector> ${ARGN})
+  list(TRANSFORM ARGN REPLACE ".+" "<\\0>")
+  target_precompile_headers(${owner} PRIVATE ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/standard_headers.h ${ARGN})
   get_directory_property(targets DIRECTORY ${folder} BUILDSYSTEM_TARGETS)
   list(FILTER targets INCLUDE REGEX "^kparse_(${pattern})$")
   foreach(target ${targets})
@@ -57,8 +55,8 @@ function(kparse_precompile owner folder pattern)
       target_precompile_headers(${target} REUSE_FROM ${owner})
     endif()
     target_compile_options(${target} PRIVATE -Wno-error=invalid-pch)
-    # From GCC 13, -O2 implies these, and a precompiled header is refused under other settings.
-    if(CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13 AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+    # -O2 implies these, and a precompiled header is refused under other settings.
+    if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
       target_compile_options(${target} PRIVATE -munroll-only-small-loops -mvzeroupper)
     endif()
     if(CCACHE)
@@ -68,14 +66,16 @@ function(kparse_precompile owner folder pattern)
   endforeach()
 endfunction()
 
-kparse_precompile(kparse_decode libkparse "decode|encode|frame|records|headers|dump|diagnose|session|model|guarantees|lint.*|tls|capture|serde.*")
-set(fmt_header <fmt/format.h>)
-if(TARGET kparse_fmt_definitions)
-  set(fmt_header ${PROJECT_SOURCE_DIR}/libkparse/package/fmt/instances.h)
-endif()
-# The assertions of Debian 12's Abseil need <cstdint>, which it does not include.
-kparse_precompile(kparse_analysis_common libkparse "analysis_.*" <cstdint> <absl/container/flat_hash_map.h> ${fmt_header}
-  <kparse/events.h>)
+set(protocol_headers kparse/decode.h kparse/json.h kparse/records.h)
+set(model_headers ${protocol_headers} kparse/lint.h kparse/record_walk.h model/cluster/brokers.h
+  model/cluster/partitions.h model/consumers/offsets.h model/network/connections.h model/producers/transactions.h)
+set(result_headers base/support/format.h kparse/analysis/render.h kparse/analysis/summary.h)
+kparse_precompile(kparse_decode libkparse
+  "schema|decode|encode|compress|records|headers|dump|info|frame|session|diagnose|tls|capture|serde.*" ${protocol_headers})
+kparse_precompile(kparse_model libkparse "model|guarantees|lint.*" ${model_headers})
+kparse_precompile(kparse_analysis_common libkparse "analysis_.*" ${model_headers} ${result_headers}
+  analysis/common/describe.h analysis/common/model.h analysis/render/page.h base/support/hash_table.h)
 if(KPARSE_TOOLS)
-  kparse_precompile(kparse_tool_cli tools "main|tool_.*" ${fmt_header} <kparse/events.h>)
+  kparse_precompile(kparse_tool_cli tools "main|tool_.*" ${protocol_headers} ${result_headers} process/diagnostics.h
+    process/file_output.h)
 endif()

@@ -4,9 +4,8 @@
 #include <optional>
 #include <string>
 
-#include <fmt/format.h>
-
 #include "analysis/run/audit_check.h"
+#include "base/support/format.h"
 #include "options/check_status.h"
 #include "options/command.h"
 #include "options/lint_setup.h"
@@ -55,14 +54,14 @@ class AuditCommand final : public Command {
       const auto found = find_release(target);
       if (!found)
         return usage_error(context, "audit",
-                           fmt::format("--target: unknown Kafka release '{}'; name one like 3.9 or 0.10.2", target));
+                           format_text("--target: unknown Kafka release '{}'; name one like 3.9 or 0.10.2", target));
       release = *found;
     }
     // lint's word for what makes it fail is a severity: the same here.
     const bool on_unknown = fail_on == "unknown" || fail_on == "notice" || fail_on == "info";
     const bool on_refused = on_unknown || fail_on == "refused" || fail_on == "error" || fail_on == "warning";
     if (!on_refused && fail_on_ && fail_on != "never")
-      return usage_error(context, "audit", fmt::format("--fail-on: invalid value '{}' (expected refused, unknown or never)", fail_on));
+      return usage_error(context, "audit", format_text("--fail-on: invalid value '{}' (expected refused, unknown or never)", fail_on));
 
     Summary summary;
     const int status =

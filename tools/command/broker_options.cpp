@@ -4,8 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "process/whole_file.h"
 #include "process/words.h"
 
@@ -56,7 +55,7 @@ std::string BrokerOptions::read_brokers(std::string_view list) {
   const auto has_protocol = [&listed](std::string_view plain) {
     return std::ranges::any_of(listed, [plain](const proxy::ListedBroker& broker) {
       return equal_ignoring_case(broker.listener, plain) ||
-             equal_ignoring_case(broker.listener, fmt::format("SASL_{}", plain));
+             equal_ignoring_case(broker.listener, format_text("SASL_{}", plain));
     });
   };
   if (has_protocol("SSL") && has_protocol("PLAINTEXT")) return "the brokers must all be SSL or all be PLAINTEXT";
@@ -72,7 +71,7 @@ std::string BrokerOptions::check() {
   constexpr std::uint64_t largest_properties = 1 << 20;
   std::string text;
   const auto of_file = [this](const std::string& wrong) {
-    return fmt::format("--properties {}: {}", properties_file_, wrong);
+    return format_text("--properties {}: {}", properties_file_, wrong);
   };
   if (const std::string wrong = properties_file_.empty() ? "" : read_whole(properties_file_, text, largest_properties);
       !wrong.empty())
@@ -85,7 +84,7 @@ std::string BrokerOptions::check() {
     return of_file("it has neither security.protocol nor bootstrap.servers nor ssl settings");
   if (const auto listed = properties.find("bootstrap.servers");
       listed != properties.end() && proxy::has_taken_in_a_secret(listed->second))
-    return of_file(fmt::format("bootstrap.servers {}", proxy::stray_backslash));
+    return of_file(format_text("bootstrap.servers {}", proxy::stray_backslash));
   if (brokers_.empty() && properties.contains("bootstrap.servers")) brokers_.push_back(properties["bootstrap.servers"]);
   if (brokers_.empty()) return "missing the broker, such as localhost:9092";
   // The shell splits "a:9092, b:9092".
@@ -94,7 +93,7 @@ std::string BrokerOptions::check() {
     brokers_.erase(brokers_.begin() + 1);
   }
   if (brokers_.size() > 1)
-    return fmt::format("unexpected '{}': put commas between brokers, and -- before a command", brokers_[1]);
+    return format_text("unexpected '{}': put commas between brokers, and -- before a command", brokers_[1]);
   if (command && command->empty()) return "missing the command after --";
   if (std::string wrong = read_brokers(brokers_[0]); !wrong.empty()) return wrong;
   for (const std::string& mapping : mappings_)

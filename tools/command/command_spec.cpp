@@ -4,9 +4,7 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
+#include "base/support/format.h"
 #include "kparse/draft_headers.h"
 #include "kparse/schema.h"
 #include "process/words.h"
@@ -59,7 +57,7 @@ std::vector<OptionSpec>& section_for(std::vector<OptionSection>& sections, const
 }  // namespace
 
 std::string OptionSpec::label() const {
-  return fmt::format("{}{}{}", fmt::join(names, ", "), names.empty() || value.empty() ? "" : " ", value);
+  return format_text("{}{}{}", join_text(names, ", "), names.empty() || value.empty() ? "" : " ", value);
 }
 
 bool OptionSpec::takes_file() const noexcept {
@@ -104,16 +102,16 @@ CommandSpec spec_of(const CommandRow& row) {
     if (entry.names.empty())
       spec.usage += entry.value == "CAPTURE"
                         ? " CAPTURE..."
-                        : fmt::format(" [{}]{}", entry.value, option.kind == Option::Kind::repeated ? "..." : "");
+                        : format_text(" [{}]{}", entry.value, option.kind == Option::Kind::repeated ? "..." : "");
     section_for(spec.sections, entry.names.empty() ? "Arguments" : option.group).push_back(std::move(entry));
   }
   for (std::string_view rest = info.short_help; !rest.empty();) {
     const auto option = std::ranges::find(table.rows, take_word(rest), &Option::name);
     if (option == table.rows.end())
-      throw std::logic_error(fmt::format("the short help of {} names an option that it does not have", row.name));
+      throw std::logic_error(format_text("the short help of {} names an option that it does not have", row.name));
     if (option->listed) spec.most_used.push_back(option_spec(*option));
   }
-  if (!info.arguments.empty()) spec.usage = fmt::format("[OPTION]... {}", info.arguments);
+  if (!info.arguments.empty()) spec.usage = format_text("[OPTION]... {}", info.arguments);
   std::erase_if(spec.sections, [](const OptionSection& section) { return section.options.empty(); });
   return spec;
 }

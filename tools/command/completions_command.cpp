@@ -2,9 +2,7 @@
 // kparse completions: a shell's completion script, from the same definitions as --help.
 #include <memory>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
+#include "base/support/format.h"
 #include "command/command_spec.h"
 #include "options/option_kinds.h"
 
@@ -32,21 +30,21 @@ std::string bash_script(const std::vector<CommandSpec>& commands) {
     names += command.name + ' ';
     std::string flags;
     std::string arguments;
-    cases += fmt::format("    {})\n      case $previous in\n", command.name);
+    cases += format_text("    {})\n      case $previous in\n", command.name);
     for (const OptionSpec& option : options_of(command)) {
-      const std::string choices = fmt::format("{}", fmt::join(option.choices(), " "));
+      const std::string choices = join_text(option.choices(), " ");
       for (const std::string& name : option.names) flags += name + ' ';
       if (option.names.empty()) {
         arguments += choices;
       } else if (!option.value.empty()) {
-        cases += fmt::format("        {}) words='{}'{} ;;\n", fmt::join(option.names, "|"), choices,
+        cases += format_text("        {}) words='{}'{} ;;\n", join_text(option.names, "|"), choices,
                              option.takes_file() ? "" : "; compopt +o default 2>/dev/null");
       }
     }
-    cases += fmt::format("        *) if [[ $current == -* ]]; then words='{}'; else words='{}'; fi ;;\n      esac ;;\n",
+    cases += format_text("        *) if [[ $current == -* ]]; then words='{}'; else words='{}'; fi ;;\n      esac ;;\n",
                          flags, arguments);
   }
-  return fmt::format(R"(# bash completion for kparse
+  return format_text(R"(# bash completion for kparse
 _kparse() {{
   local current=${{COMP_WORDS[COMP_CWORD]}} previous=${{COMP_WORDS[COMP_CWORD-1]}} words=
   if [[ $current == = ]]; then current=; elif [[ $previous == = ]]; then previous=${{COMP_WORDS[COMP_CWORD-2]}}; fi
@@ -66,12 +64,12 @@ std::string zsh_arguments(const CommandSpec& command) {
     const std::vector<std::string> choices = option.choices();
     const std::string action = option.takes_file() ? "_files"
                                : choices.empty()   ? " "
-                                                   : fmt::format("({})", fmt::join(choices, " "));
-    const std::string value = option.value.empty() ? "" : fmt::format(":{}:{}", short_help(option.value), action);
-    if (option.names.empty()) text += fmt::format(" \\\n      '{}{}'", option.value == "CAPTURE" ? "*" : "", value);
+                                                   : format_text("({})", join_text(choices, " "));
+    const std::string value = option.value.empty() ? "" : format_text(":{}:{}", short_help(option.value), action);
+    if (option.names.empty()) text += format_text(" \\\n      '{}{}'", option.value == "CAPTURE" ? "*" : "", value);
     for (const std::string& name : option.names) {
       const std::string_view joiner = option.value.empty() ? "" : name.size() == 2 ? "+" : "=";
-      text += fmt::format(" \\\n      '*{}{}[{}]{}'", name, joiner, short_help(option.help), value);
+      text += format_text(" \\\n      '*{}{}[{}]{}'", name, joiner, short_help(option.help), value);
     }
   }
   return text;
@@ -81,10 +79,10 @@ std::string zsh_script(const std::vector<CommandSpec>& commands) {
   std::string names;
   std::string cases;
   for (const CommandSpec& command : commands) {
-    names += fmt::format("    '{}:{}'\n", command.name, short_help(command.summary));
-    cases += fmt::format("    {}) _arguments -S{} ;;\n", command.name, zsh_arguments(command));
+    names += format_text("    '{}:{}'\n", command.name, short_help(command.summary));
+    cases += format_text("    {}) _arguments -S{} ;;\n", command.name, zsh_arguments(command));
   }
-  return fmt::format(R"(#compdef kparse
+  return format_text(R"(#compdef kparse
 _kparse() {{
   local -a subcommands=(
 {}  )
@@ -106,17 +104,17 @@ if [[ $funcstack[1] == _kparse ]]; then _kparse "$@"; else compdef _kparse kpars
 std::string fish_script(const std::vector<CommandSpec>& commands) {
   std::string text = "# fish completion for kparse\n";
   for (const CommandSpec& command : commands) {
-    text += fmt::format("complete -c kparse -n __fish_use_subcommand -a {} -d '{}'\n", command.name,
+    text += format_text("complete -c kparse -n __fish_use_subcommand -a {} -d '{}'\n", command.name,
                         short_help(command.summary));
     for (const OptionSpec& option : options_of(command)) {
       const std::vector<std::string> choices = option.choices();
       if (option.names.empty() && choices.empty()) continue;
-      text += fmt::format("complete -c kparse -n 'test (commandline -opc)[2] = {} 2>/dev/null'", command.name);
+      text += format_text("complete -c kparse -n 'test (commandline -opc)[2] = {} 2>/dev/null'", command.name);
       for (const std::string& name : option.names)
         text += name.size() == 2 ? " -s " + name.substr(1) : " -l " + name.substr(2);
       if (!option.names.empty() && !option.value.empty()) text += option.takes_file() ? " -r" : " -x";
-      if (!choices.empty()) text += fmt::format(" -a '{}'", fmt::join(choices, " "));
-      text += fmt::format(" -d '{}'\n", short_help(option.help));
+      if (!choices.empty()) text += format_text(" -a '{}'", join_text(choices, " "));
+      text += format_text(" -d '{}'\n", short_help(option.help));
     }
   }
   return text;

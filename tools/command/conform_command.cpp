@@ -4,9 +4,7 @@
 #include <filesystem>
 #include <set>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
+#include "base/support/format.h"
 #include "command/broker_options.h"
 #include "command/json_document.h"
 #include "options/command.h"
@@ -28,7 +26,7 @@ std::string conform_examples() {
       "Each scenario creates a topic with one partition, injects its fault at the third Produce request, and "
       "deletes the topic. The faults are those of the command proxy:\n";
   for (const conform::Scenario& scenario : conform::scenarios)
-    text += fmt::format("> {:<16}{}\n>   {}\n", scenario.name,
+    text += format_text("> {:<16}{}\n>   {}\n", scenario.name,
                         scenario.fault.empty() ? std::string_view("no fault") : scenario.fault, scenario.what);
   return text +
          "A scenario fails for one of these reasons:\n"
@@ -65,7 +63,7 @@ class ConformCommand final : public Command {
     std::vector<std::string_view> names;
     names.reserve(conform::scenarios.size());
     for (const conform::Scenario& scenario : conform::scenarios) names.push_back(scenario.name);
-    const std::string choices = fmt::format("one of {}", fmt::join(names, ", "));
+    const std::string choices = format_text("one of {}", join_text(names, ", "));
     add_comma_list(table,
                    {"--scenario", "NAME", "Run only these scenarios; NAME is " + choices, option_group::own, choices},
                    [this](const std::string& name) {

@@ -2,8 +2,7 @@
 // kparse craft: a capture from a script.
 #include <vector>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "capture/file/pcapng_writer.h"
 #include "command/shared/byte_input.h"
 #include "options/command.h"
@@ -169,15 +168,15 @@ class CraftCommand final : public Command {
     try {
       script = craft::read_script(content);
     } catch (const craft::ScriptError& e) {
-      context.diagnostics.error(e.line() > 0 ? fmt::format("{}:{}", name, e.line()) : name, e.reason());
+      context.diagnostics.error(e.line() > 0 ? format_text("{}:{}", name, e.line()) : name, e.reason());
       return status_findings;
     }
 
     FileOutput* const out = named || to_ == "-" ? &context.out : context.files->open(to_);
     if (out == nullptr) return status_input;
     capture::PcapngWriter blocks([out](std::string_view block) { out->write(block); });
-    const craft::Written w = craft::write_packets(script, fmt::format("kparse {}", KPARSE_VERSION_STRING), blocks);
-    context.diagnostics.detail(name, fmt::format("{} packets, {} left out", human_count(w.packets), human_count(w.left_out)));
+    const craft::Written w = craft::write_packets(script, format_text("kparse {}", KPARSE_VERSION_STRING), blocks);
+    context.diagnostics.detail(name, format_text("{} packets, {} left out", human_count(w.packets), human_count(w.left_out)));
     return status_done;
   }
 

@@ -4,8 +4,7 @@
 #include <string>
 #include <vector>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "capture/file/pcapng_writer.h"
 #include "capture/file/secrets.h"
 #include "capture/net/segment_writer.h"
@@ -78,16 +77,16 @@ void report_reading(RunStats summary, InnerCapture& streams, Diagnostics& diagno
 
 void tell(const OpenedCounts& counts, Diagnostics& diagnostics) {
   const auto say = [&diagnostics](std::uint64_t n, std::string_view what) {
-    if (n > 0) diagnostics.warning("", fmt::format("{} {}", human_count(n), what));
+    if (n > 0) diagnostics.warning("", format_text("{} {}", human_count(n), what));
   };
   for (const auto& [why, n] : counts.unread.encrypted) {
     if (!hides_data(why))
-      say(n, fmt::format("TLS connection{} not decrypted: {}", n == 1 ? "" : "s",
+      say(n, format_text("TLS connection{} not decrypted: {}", n == 1 ? "" : "s",
                          why == TlsSealed::no ? "no data was seen" : reason_of(why)));
   }
   if (counts.opened == 0) diagnostics.warning("", "no TLS connection was decrypted, so the result is empty");
   diagnostics.detail(
-      "", fmt::format("{} decrypted; {} without TLS left out", human_count(counts.opened), human_count(counts.plain)));
+      "", format_text("{} decrypted; {} without TLS left out", human_count(counts.opened), human_count(counts.plain)));
 }
 
 class DecryptCommand final : public Command {
@@ -151,11 +150,11 @@ class DecryptCommand final : public Command {
     Both both;
     if (out != nullptr) {
       blocks.section(
-          fmt::format(
+          format_text(
               "Written by kparse decrypt: what was inside TLS in {}. Plain text. Addresses, ports and times are those "
               "of the capture; IP and TCP headers are made up.",
               names_of(options.captures)),
-          fmt::format("kparse {}", KPARSE_VERSION_STRING));
+          format_text("kparse {}", KPARSE_VERSION_STRING));
       blocks.interface(capture::raw_ip, 0);
       both.all.push_back(&packets);
     }
@@ -200,7 +199,7 @@ class DecryptCommand final : public Command {
     written_ = true;
     if (const std::uint64_t n = streams.counts().without_hello; n > 0)
       context.diagnostics.warning(
-          "", fmt::format("Wireshark cannot decrypt {} without a handshake; leave out --embed-secrets to get the "
+          "", format_text("Wireshark cannot decrypt {} without a handshake; leave out --embed-secrets to get the "
                           "plaintext", plural(n, "connection")));
     return secrets.error().empty() ? status_done : status_input;
   }

@@ -3,8 +3,7 @@
 #include <memory>
 #include <string>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "options/check_status.h"
 #include "options/command.h"
 #include "options/inputs.h"
@@ -46,7 +45,7 @@ class DiffCommand final : public Command {
     } else if (least_ == "high") {
       least = diff::Significance::high;
     } else if (least_ != "low") {
-      return usage_error(context, "diff", fmt::format("--significance: invalid value '{}' (expected low, medium or high)", least_));
+      return usage_error(context, "diff", format_text("--significance: invalid value '{}' (expected low, medium or high)", least_));
     }
     const auto& names = context.options.captures;
     if (names.size() != 2) return usage_error(context, "diff", "expected two captures or reports: OLD NEW");

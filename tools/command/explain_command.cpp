@@ -4,13 +4,11 @@
 #include <string>
 #include <vector>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "analysis/common/earlier_causes.h"
 #include "analysis/incidents/kinds.h"
 #include "analysis/render/json_renderer.h"
 #include "analysis/render/reflow.h"
+#include "base/support/format.h"
 #include "command/unknown_kind.h"
 #include "options/command.h"
 #include "options/habits.h"
@@ -45,7 +43,7 @@ void print_kind(Context& context, const Painter& paint, const incidents::Kind& k
   context.out.write("\nA failure:\n");
   paragraph("  ", definition.failure);
   context.out.write("\nUsual reasons, and what tells them apart:\n");
-  for (const UsualReason& usual : reasons_of(kind)) paragraph("  - ", fmt::format("{} {}", usual.reason, usual.check));
+  for (const UsualReason& usual : reasons_of(kind)) paragraph("  - ", format_text("{} {}", usual.reason, usual.check));
 }
 
 // JSON (explain): `definition` says when the report has a line of the kind `id`, and `failure` when that is an
@@ -114,11 +112,11 @@ class ExplainCommand final : public Command {
 
 std::string unknown_kind(const std::string& word) {
   if (const auto kinds = analysis::kinds_of_earlier_cause(word); !kinds.empty())
-    return fmt::format("'{}' is a cause of earlier releases; its kinds are now {}", word, fmt::join(kinds, ", "));
+    return format_text("'{}' is a cause of earlier releases; its kinds are now {}", word, join_text(kinds, ", "));
   std::vector<std::string> ids;
   for (const incidents::Kind* kind : incidents::kinds) ids.emplace_back(kind->id);
   const std::string near = nearest(word, ids);
-  return fmt::format("'{}' is no kind of event; {}", word,
+  return format_text("'{}' is no kind of event; {}", word,
                      near.empty() ? "kparse explain lists them" : "did you mean " + near + "?");
 }
 

@@ -6,8 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "capture/file/pcapng_writer.h"
 #include "capture/net/segment_writer.h"
 #include "process/memory_file.h"
@@ -154,10 +153,10 @@ class ExtractCommand final : public Command {
     written_ = true;
     const std::uint64_t all = copier.messages().size();
     context.diagnostics.detail(
-        "", fmt::format("{} messages of {} connections, of which {} were selected", human_count(all),
+        "", format_text("{} messages of {} connections, of which {} were selected", human_count(all),
                         human_count(copier.conversations()), human_count(selection != nullptr ? selection->asked() : all)));
     if (const auto n = redactor.records().recompressed(); n > 0)
-      context.diagnostics.detail("", fmt::format("{} batches were recompressed, which changed their length", human_count(n)));
+      context.diagnostics.detail("", format_text("{} batches were recompressed, which changed their length", human_count(n)));
     report_filler(context, redactor);
     if (!copy) return check_output(context, copier.messages(), {});
     if (copy->whole()) return check(context, copier.messages(), copy->name(), {});
@@ -186,7 +185,7 @@ class ExtractCommand final : public Command {
     const CopyPlan plan = plan_copy(job, streams);
     if (!plan.complete || failed(context, store.error())) return status_input;
     if (plan.tls_left_out > 0)
-      context.diagnostics.warning("", fmt::format("left out {}; if that is Kafka, list all Kafka ports with --port",
+      context.diagnostics.warning("", format_text("left out {}; if that is Kafka, list all Kafka ports with --port",
                                                   plural(plan.tls_left_out, "TLS connection to an unusual port", "TLS connections to unusual ports")));
     if (!all.ports.empty() || !all.packet_filter.empty())
       context.diagnostics.warning("", "the copy has only the traffic that --port and --filter admit, and does not say so");
@@ -214,7 +213,7 @@ class ExtractCommand final : public Command {
     }
     if (!packets.complete) return status_input;
     written_ = true;
-    context.diagnostics.detail("", fmt::format("copied {} of {}, and left out {}", plural(packets.written, "packet", "packets"),
+    context.diagnostics.detail("", format_text("copied {} of {}, and left out {}", plural(packets.written, "packet", "packets"),
                                                plural(plan.connections, "connection", "connections"), plural(packets.left_out, "other packet", "other packets")));
     if (!copy) return check_output(context, messages, job.options);
     const std::string name = copy->flush();
@@ -236,7 +235,7 @@ class ExtractCommand final : public Command {
   static std::string nothing_there(const Selection& selection) {
     std::string text = "there is no Kafka message to extract";
     for (const std::string& other : selection.others())
-      text += fmt::format("; {}", other == "TLS" ? "there is encrypted traffic (pass --keylog FILE to decrypt it)" : "there is " + other);
+      text += format_text("; {}", other == "TLS" ? "there is encrypted traffic (pass --keylog FILE to decrypt it)" : "there is " + other);
     return text;
   }
 
@@ -244,18 +243,18 @@ class ExtractCommand final : public Command {
     extract_mark::Marks marks{.selected = selected, .content = how() != Redact::nothing, .names = how() == Redact::names};
     for (const capture::FileInfo& file : input.inputs) marks |= {file.selected, file.redacted, file.redacted_names};
     // take_result_name() lets a result replace a file that says who wrote it.
-    blocks.section("Written by kparse extract.\n" + extract_mark::section_comment(marks), fmt::format("kparse {}", KPARSE_VERSION_STRING));
+    blocks.section("Written by kparse extract.\n" + extract_mark::section_comment(marks), format_text("kparse {}", KPARSE_VERSION_STRING));
   }
 
   static void report_filler(Context& context, FrameRedactor& redactor) {
     const RecordRedactor& records = redactor.records();
     if (const Pseudonyms* const names = redactor.names(); names != nullptr && names->unreplaced() > 0)
-      context.diagnostics.warning("", fmt::format("there was no replacement left for a name in {}, so different names became the same filler",
+      context.diagnostics.warning("", format_text("there was no replacement left for a name in {}, so different names became the same filler",
                                                   plural(names->unreplaced(), "field", "fields")));
     if (const auto n = records.marked(); n > 0)
-      context.diagnostics.detail("", fmt::format("{} compressed batches have marked filler in place of their records", human_count(n)));
+      context.diagnostics.detail("", format_text("{} compressed batches have marked filler in place of their records", human_count(n)));
     if (const auto n = records.closed(); n > 0)
-      context.diagnostics.warning("", fmt::format("{} batches could not be decoded, and were overwritten with filler bytes", human_count(n)));
+      context.diagnostics.warning("", format_text("{} batches could not be decoded, and were overwritten with filler bytes", human_count(n)));
   }
 
   static int check_output(Context& context, const MessageTally& written, const PipelineOptions& like) {
@@ -275,7 +274,7 @@ class ExtractCommand final : public Command {
     (void)run_quietly(context, plain, cluster, found);
     const std::uint64_t wrong = written.differing(found);
     if (wrong == 0) return status_done;
-    context.diagnostics.error("", fmt::format("{} message{} in the result {} from the capture", human_count(wrong),
+    context.diagnostics.error("", format_text("{} message{} in the result {} from the capture", human_count(wrong),
                                               wrong == 1 ? "" : "s", wrong == 1 ? "differs" : "differ"));
     return status_findings;
   }

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "command/header_report.h"
 
-#include <fmt/ranges.h>
-
 #include "analysis/report/headers/section_fates.h"
 #include "analysis/report/missing_records.h"
 #include "analysis/report/report.h"
+#include "base/support/format.h"
 #include "kparse/analysis/pipeline.h"
 #include "options/check_status.h"
 #include "options/suggested_options.h"
@@ -23,7 +22,7 @@ int check_required_headers(Context& context, const report::Report& traffic, cons
       context.diagnostics.warning("--require", sentence_of(result, lack));
     const report::MissingRecords missing = report::missing_records(traffic, result, view);
     for (const auto& command : missing.commands)
-      context.diagnostics.warning("--require", fmt::format("{} {}", missing.introduction, fmt::join(command, " ")));
+      context.diagnostics.warning("--require", format_text("{} {}", missing.introduction, join_text(command, " ")));
   }
   return check_status(context, check, status);
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // kparse headers: header names and wrappers that are recognised, with their rules; the register of integer keys.
-#include <fmt/format.h>
 
+#include "base/support/format.h"
 #include "command/header_report.h"
 #include "options/command.h"
 #include "options/header_setup.h"
@@ -31,7 +31,7 @@ void begin_list(JsonWriter& w, std::string_view name) {
 std::string where_of(const CarrierInfo& c) { return c.in_value ? "value" : "headers"; }
 
 std::string text_of_scheme(const KeyRange& r, std::int64_t key) {
-  return r.scheme == KeyScheme::classes ? fmt::format("0x{:08x}", key) : std::to_string(key);
+  return r.scheme == KeyScheme::classes ? format_text("0x{:08x}", key) : std::to_string(key);
 }
 
 class HeadersCommand final : public Command {
@@ -73,7 +73,7 @@ class HeadersCommand final : public Command {
     if (options.format == Format::csv) return "--format csv needs a capture";
     for (const Option& option : table_->rows)
       if (!option.given.empty() && std::ranges::count(options_without_capture, option.name()) == 0)
-        return fmt::format("{} needs a capture", option.name());
+        return format_text("{} needs a capture", option.name());
     return "";
   }
 

@@ -4,9 +4,8 @@
 #include <algorithm>
 #include <array>
 
-#include <fmt/format.h>
-
 #include "analysis/render/reflow.h"
+#include "base/support/format.h"
 #include "process/words.h"
 
 namespace kparse::cli {
@@ -24,7 +23,7 @@ std::string example_lines(const ExampleLine& line, std::size_t width) {
   if (line.kind == ExampleLine::Kind::verbatim) return "    " + line.text + '\n';
   if (line.kind == ExampleLine::Kind::prose) return '\n' + hanging("  ", line.text, 2, width);
   if (line.comment.empty()) return continued_command(line.text, 2, width);
-  const std::string together = fmt::format("  {}  # {}", line.text, line.comment);
+  const std::string together = format_text("  {}  # {}", line.text, line.comment);
   if (together.size() <= width) return together + '\n';
   std::string text;
   for (const std::string& part : reflow(line.comment, width - 4, width - 4)) text += "  # " + part + '\n';
@@ -45,7 +44,7 @@ std::size_t width_for(std::size_t columns) { return std::clamp<std::size_t>(colu
 
 std::string heading_lines(const CommandSpec& spec, std::size_t width) {
   return hanging("", spec.summary + '.', 0, width) +
-         fmt::format("\nUsage: kparse {}{}{}\n", spec.name, spec.name.empty() ? "" : " ", spec.usage);
+         format_text("\nUsage: kparse {}{}{}\n", spec.name, spec.name.empty() ? "" : " ", spec.usage);
 }
 
 std::size_t option_column(std::size_t width) { return width < 70 ? 6 : 26; }
@@ -72,7 +71,7 @@ std::string help_text(const CommandSpec& spec, std::size_t columns) {
   const std::size_t width = width_for(columns), column = spec.name.empty() ? 17 : option_column(width);
   std::string text = heading_lines(spec, width);
   for (const OptionSection& section : spec.sections) {
-    text += fmt::format("\n{}:\n", section.title);
+    text += format_text("\n{}:\n", section.title);
     for (const OptionSpec& option : section.options) text += option_lines(option, column, width);
   }
   if (!spec.examples.empty()) text += "\nExamples:\n";
@@ -92,7 +91,7 @@ std::string short_help_text(const CommandSpec& spec, std::size_t columns) {
   const bool has_notes = std::ranges::count(spec.examples, ExampleLine::Kind::prose, &ExampleLine::kind) > 0;
   return text + '\n' +
          hanging("",
-                 fmt::format("For all options{}: kparse {} --help", has_notes ? " and more details" : "", spec.name), 0,
+                 format_text("For all options{}: kparse {} --help", has_notes ? " and more details" : "", spec.name), 0,
                  width);
 }
 

@@ -40,7 +40,7 @@ void IncidentGate::explain_missing_files(Context& context, const std::vector<std
   for (const std::string& name : inputs)
     if (given() && findings::parse_fail_on(name) && !platform::exists(name))
       context.diagnostics.error(
-          "", fmt::format("--fail-on means --fail-on-incident here, which takes no severity, so '{0}' "
+          "", format_text("--fail-on means --fail-on-incident here, which takes no severity, so '{0}' "
                           "is read as a file. To check findings, use kparse lint --fail-on {0}",
                           name));
 }
@@ -50,7 +50,7 @@ std::string IncidentGate::check(const std::vector<std::string>& inputs) const {
     if (incidents::find_kind(kind) == nullptr) return "--fail-on-incident: " + unknown_kind(kind);
   for (const std::string& name : inputs)
     if (given_ && incidents::find_kind(name) != nullptr)
-      return fmt::format("write --fail-on-incident={0}, or ./{0} for a file of that name", name);
+      return format_text("write --fail-on-incident={0}, or ./{0} for a file of that name", name);
   return "";
 }
 
@@ -69,7 +69,7 @@ int IncidentGate::status_for(Context& context, const Summary& summary, int statu
     if (const auto named = std::ranges::find_if(found.events, is_named); !check.failed && named != found.events.end()) {
       check.failed = true;
       context.diagnostics.error(check.file,
-                                fmt::format("--fail-on-incident: there is an event of the kind {}", named->cause));
+                                format_text("--fail-on-incident: there is an event of the kind {}", named->cause));
     }
     check.doubt = incidents::check_of(summary, &found).doubt;
   }

@@ -10,9 +10,7 @@
 #include <string>
 #include <vector>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
+#include "base/support/format.h"
 #include "capture/file/archive_index.h"
 #include "capture/file/fixed_sizes.h"
 #include "options/habits.h"
@@ -64,7 +62,7 @@ int say_version(const std::vector<std::string>& args) {
     } else if (args[i].starts_with("--format=")) {
       format = args[i].substr(9);
     } else {
-      return usage("", fmt::format("'{}' does not go with --version", url::shown_argument(args[i])));
+      return usage("", format_text("'{}' does not go with --version", url::shown_argument(args[i])));
     }
   }
   if (format == "json") return say(version_json());
@@ -94,7 +92,7 @@ std::string with_other_commands(const std::string& error) {
     if (std::ranges::any_of(table.rows, [typed](const Option& option) { return option.listed && std::ranges::count(option.spellings(), typed) > 0; }))
       owners.push_back(row.name);
   }
-  return owners.empty() ? error : fmt::format("unknown option '{}'; commands that have it: {}", typed, fmt::join(owners, ", "));
+  return owners.empty() ? error : format_text("unknown option '{}'; commands that have it: {}", typed, join_text(owners, ", "));
 }
 
 ResultFiles* unfinished = nullptr;  ///< for an end without destructors
@@ -215,16 +213,16 @@ int run(std::vector<std::string> args) {
     names.emplace_back(row.name);
   }
   if (args[0] == "proxy" || args[0] == "conform")
-    return usage("", fmt::format("kparse for Windows has no {}; use kparse for Linux in WSL, or capture the client with "
+    return usage("", format_text("kparse for Windows has no {}; use kparse for Linux in WSL, or capture the client with "
                                  "Wireshark and run kparse lint on the file", args[0]));
   const auto is_command = [&names](const std::string& word) { return std::ranges::count(names, word) > 0; };
   const bool option_first = args[0].size() > 1 && args[0][0] == '-';
   if (option_first && std::ranges::any_of(args, is_command))
-    return usage("", fmt::format("options come after the command: move '{}'", url::shown_argument(args[0])));
+    return usage("", format_text("options come after the command: move '{}'", url::shown_argument(args[0])));
   if (option_first ? std::ranges::any_of(args, names_a_capture) : names_a_capture(args[0]))
     return run_command(*std::ranges::find(command_table(), "report", &CommandRow::name), args);
-  if (option_first) return usage("", fmt::format("unknown option '{}'; give a command or a capture first", args[0]));
-  return usage("", fmt::format("unknown command '{}'{}", args[0], hint_for_command(args[0], names)));
+  if (option_first) return usage("", format_text("unknown option '{}'; give a command or a capture first", args[0]));
+  return usage("", format_text("unknown command '{}'{}", args[0], hint_for_command(args[0], names)));
 }
 
 /// Of the exception at hand.

@@ -4,8 +4,7 @@
 #include <cctype>
 #include <memory>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "command/command_spec.h"
 #include "command/help.h"
 #include "kparse/version.h"
@@ -33,11 +32,11 @@ std::string roff_examples(const std::vector<ExampleLine>& lines) {
   std::string page = lines.empty() ? "" : ".SH EXAMPLES\n";
   for (const ExampleLine& line : lines) {
     if (line.kind == ExampleLine::Kind::prose) {
-      page += fmt::format(".PP\n{}\n", roff(line.text));
+      page += format_text(".PP\n{}\n", roff(line.text));
     } else if (line.kind == ExampleLine::Kind::verbatim) {
-      page += fmt::format(".EX\n  {}\n.EE\n", roff(line.text));
+      page += format_text(".EX\n  {}\n.EE\n", roff(line.text));
     } else {
-      page += fmt::format(".PP\n.EX\n{}{}.EE\n", line.comment.empty() ? "" : "# " + roff(line.comment) + '\n',
+      page += format_text(".PP\n.EX\n{}{}.EE\n", line.comment.empty() ? "" : "# " + roff(line.comment) + '\n',
                           roff(continued_command(line.text, 0, 70)));
     }
   }
@@ -46,15 +45,15 @@ std::string roff_examples(const std::vector<ExampleLine>& lines) {
 
 std::string man_page(const CommandSpec& spec) {
   const std::string title = spec.name.empty() ? "kparse" : "kparse-" + spec.name;
-  std::string page = fmt::format(".TH {} 1 \"\" \"kparse {}\" \"kparse manual\"\n.nh\n.ad l\n.SH NAME\n{} \\- {}\n",
+  std::string page = format_text(".TH {} 1 \"\" \"kparse {}\" \"kparse manual\"\n.nh\n.ad l\n.SH NAME\n{} \\- {}\n",
                                  roff(upper_case(title)), KPARSE_VERSION_STRING, roff(title), roff(spec.summary));
-  page += fmt::format(".SH SYNOPSIS\n.B kparse{}{}\n{}\n", spec.name.empty() ? "" : " ", spec.name, roff(spec.usage));
+  page += format_text(".SH SYNOPSIS\n.B kparse{}{}\n{}\n", spec.name.empty() ? "" : " ", spec.name, roff(spec.usage));
   for (const OptionSection& section : spec.sections) {
-    page += fmt::format(".SH {}\n", upper_case(section.title));
+    page += format_text(".SH {}\n", upper_case(section.title));
     for (const OptionSpec& option : section.options)
-      page += fmt::format(".TP\n\\fB{}\\fR\n{}\n", roff(option.label()), roff(option.help));
+      page += format_text(".TP\n\\fB{}\\fR\n{}\n", roff(option.label()), roff(option.help));
   }
-  page += roff_examples(spec.examples) + fmt::format(".SH EXIT STATUS\n{}\n", exit_status_help);
+  page += roff_examples(spec.examples) + format_text(".SH EXIT STATUS\n{}\n", exit_status_help);
   if (!spec.name.empty()) return page + ".SH SEE ALSO\n.BR kparse (1)\n";
   page +=
       ".SH ENVIRONMENT\n"
@@ -63,7 +62,7 @@ std::string man_page(const CommandSpec& spec) {
       ".TP\n.B NO_COLOR\nTurns colours off.\n"
       ".TP\n.B SSLKEYLOGFILE\nA key log for decrypting TLS.\n"
       ".SH SEE ALSO\n";
-  for (const CommandRow& row : command_table()) page += fmt::format(".BR kparse\\-{} (1),\n", row.name);
+  for (const CommandRow& row : command_table()) page += format_text(".BR kparse\\-{} (1),\n", row.name);
   return page + ".BR tcpdump (1),\n.BR tshark (1)\n";
 }
 
@@ -84,7 +83,7 @@ class ManCommand final : public Command {
   int run(Context& context) override {
     const auto row = std::ranges::find(command_table(), name_, &CommandRow::name);
     if (!name_.empty() && row == command_table().end())
-      return usage_error(context, "man", fmt::format("unknown command '{}'", name_));
+      return usage_error(context, "man", format_text("unknown command '{}'", name_));
     context.out.write(man_page(name_.empty() ? spec_of_kparse() : spec_of(*row)));
     return status_done;
   }

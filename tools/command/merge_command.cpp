@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <memory>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "command/has_result.h"
 #include "command/incident_gate.h"
 #include "command/shared/byte_input.h"
@@ -146,7 +145,7 @@ class MergeCommand final : public Command {
     Summary& summary = part.summary;
     const bool lint_given = table_->was_given("--lint");
     if (!summary.traffic) return part.name + " has no report";
-    if (!csv_.kind().is_in(summary)) return fmt::format("{} was saved without the {}", part.name, csv_.kind().name);
+    if (!csv_.kind().is_in(summary)) return format_text("{} was saved without the {}", part.name, csv_.kind().name);
     for (Shard& shard : summary.shards) {
       if (details_ && !shard.details) return part.name + " was saved without --details";
       if (lint_ && !shard.findings) return part.name + " was saved without findings";

@@ -5,9 +5,7 @@
 #include <memory>
 #include <random>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
+#include "base/support/format.h"
 #include "command/broker_options.h"
 #include "command/proxy_output.h"
 #include "command/shared/lint_run.h"
@@ -29,7 +27,7 @@ std::string hint_for(const proxy::RuleError& error) {
   constexpr std::size_t short_list = 20;
   std::string near = did_you_mean(error.word, error.choices);
   if (!near.empty() || error.choices.empty() || error.choices.size() > short_list) return near;
-  return fmt::format("; expected one of {}", fmt::join(error.choices, ", "));
+  return format_text("; expected one of {}", join_text(error.choices, ", "));
 }
 
 class ProxyCommand final : public Command {
@@ -91,12 +89,12 @@ class ProxyCommand final : public Command {
         table,
         {"--listen", "HOST:PORT", "Loopback address for clients; port 0 picks a free one (default: 127.0.0.1:19092)"},
         listen_);
-    add_choice(
-        table, {"--show", "", "What to print besides findings (default: frames)"},
-        {"frames", "dump", "records", "findings"}, [this](std::size_t choice) {
-          listing_ = std::array<std::optional<Listing>, 4>{Listing::frames, Listing::dump, Listing::records}[choice];
-          show_given_ = true;
-        });
+    add_choice(table, {"--show", "", "What to print besides findings (default: frames)"},
+               {"frames", "dump", "records", "findings"}, [this](std::size_t choice) {
+                 listing_ =
+                     std::array<std::optional<Listing>, 4>{Listing::frames, Listing::dump, Listing::records}[choice];
+                 show_given_ = true;
+               });
     add_annotate_option(table, annotate_);
     add_repeated(table, {"--fault", "RULE", "Inject a fault, such as api=Produce,nth=2,cut; may be repeated"},
                  append_to(rules_));
@@ -127,7 +125,7 @@ class ProxyCommand final : public Command {
 
     for (const std::string& text : rules_)
       if (const auto wrong = parse_fault_rule(text, server_.faults.emplace_back(), find_named_api))
-        return fmt::format("--fault '{}': {}{}", text, wrong->message, hint_for(*wrong));
+        return format_text("--fault '{}': {}{}", text, wrong->message, hint_for(*wrong));
     if (annotate_) {
       if (std::string wrong = conflict_with_annotate(options.format); !wrong.empty()) return wrong;
       if (show_given_ && listing_ != Listing::dump) return "--annotate shows whole messages: leave out --show";
@@ -135,7 +133,7 @@ class ProxyCommand final : public Command {
     }
     if (options.format == Format::json || options.format == Format::sarif) {
       if (listing_ && show_given_)
-        return fmt::format("--format {} has only the findings: leave out --show", name_of(options.format));
+        return format_text("--format {} has only the findings: leave out --show", name_of(options.format));
       listing_.reset();
     }
     server_.show_secrets = options.show_secrets;
@@ -165,7 +163,7 @@ class ProxyCommand final : public Command {
 
     diagnostics.warning("", "listening on " + server->address().text());
     if (!seed_ && std::ranges::any_of(server_.faults, [](const auto& rule) { return rule.chance.has_value(); }))
-      diagnostics.warning("", fmt::format("to repeat these chances, use --seed {}", server_.seed));
+      diagnostics.warning("", format_text("to repeat these chances, use --seed {}", server_.seed));
     if (command_) {
       if (const std::string wrong = child.start(*command_, server->address().text()); !wrong.empty()) {
         diagnostics.error("", wrong);

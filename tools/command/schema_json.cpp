@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/support/sort_rows.h"
 #include "command/json_document.h"
 #include "command/schema_about.h"
 #include "protocol/schema/enums.h"
@@ -226,7 +227,7 @@ std::vector<NodeId> children(NodeId parent, std::optional<int> version) {
   const auto tagged = [&](NodeId n) { return version ? field(n).tagged.has(*version) : field(n).tag >= 0; };
   for (unsigned n = parent + 1u; n <= parent + field(parent).below; n += 1u + field(static_cast<NodeId>(n)).below)
     if (!version || field(static_cast<NodeId>(n)).versions.has(*version)) out.push_back(static_cast<NodeId>(n));
-  std::stable_sort(out.begin(), out.end(), [&](NodeId a, NodeId b) {
+  sort_rows(out, [&](NodeId a, NodeId b) {
     return (tagged(a) ? field(a).tag : -1) < (tagged(b) ? field(b).tag : -1);
   });
   return out;

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "command/table_option.h"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "analysis/pipeline/not_seen.h"
+#include "base/support/format.h"
 #include "options/option_kinds.h"
 
 namespace kparse::cli {
@@ -14,8 +12,8 @@ void TableOption::declare(OptionTable& options, View view) {
   options_ = &options;
   kind_ = sheets::find_table(view, names.front());
   const std::string help =
-      fmt::format("Write this table as CSV: {} or {}. --format csv alone writes the first of these",
-                  fmt::join(names.begin(), names.end() - 1, ", "), names.back());
+      format_text("Write this table as CSV: {} or {}. --format csv alone writes the first of these",
+                  join_text(std::span(names).first(names.size() - 1), ", "), names.back());
   add_choice(options, {"--table", "NAME", help, option_group::output}, names, [this, view, names](std::size_t index) {
     kind_ = sheets::find_table(view, names[index]);
   }).command_line_only();
@@ -24,9 +22,9 @@ void TableOption::declare(OptionTable& options, View view) {
 std::string TableOption::check(CommonOptions& options) const {
   if (!options_->was_given("--table")) return "";
   if (options_->was_given("--format") && options.format != Format::csv)
-    return fmt::format("--table writes CSV, and does not go with --format {}", name_of(options.format));
+    return format_text("--table writes CSV, and does not go with --format {}", name_of(options.format));
   if (!kind_->in_brief && options_->was_given("--brief"))
-    return fmt::format("--brief leaves out what --table {} shows", kind_->name);
+    return format_text("--brief leaves out what --table {} shows", kind_->name);
   options.format = Format::csv;
   return "";
 }

@@ -4,11 +4,9 @@
 #include <cstdlib>
 #include <memory>
 
-#include <fast_float/fast_float.h>
-
-#include <fmt/format.h>
-
 #include "analysis/render/human.h"
+#include "base/support/format.h"
+#include "base/wire/parse_double.h"
 #include "options/command.h"
 #include "options/live_input.h"
 #include "options/option_kinds.h"
@@ -68,7 +66,7 @@ class TopCommand final : public Command {
               [this](const std::string& text) {
                 const char* const last = text.data() + text.size();
                 double& speed = speed_.emplace(0);
-                return fast_float::from_chars(text.data(), last, speed).ptr == last && speed >= 0.01 && speed <= 1e6;
+                return parse_double(text.data(), last, speed).ptr == last && speed >= 0.01 && speed <= 1e6;
               });
   }
 
@@ -76,11 +74,11 @@ class TopCommand final : public Command {
     if (speed_ && !options.interface.name.empty()) return "--speed is for replaying a capture, and does not go with -i";
     arrangement_.sort = sort_.value_or(top::Sort::requests);
     if (std::ranges::count(top::sorts_of(arrangement_.by), arrangement_.sort) == 0) {
-      return fmt::format("--by {} has no column for --sort {}", top::by_names[top::place(arrangement_.by)],
+      return format_text("--by {} has no column for --sort {}", top::by_names[top::place(arrangement_.by)],
                          top::sort_names[top::place(arrangement_.sort)]);
     }
     if (window_ns_ % interval_ns_ != 0 || window_ns_ / interval_ns_ > top::Window::max_intervals) {
-      return fmt::format("--window must be 1 to {} whole intervals of {}", top::Window::max_intervals,
+      return format_text("--window must be 1 to {} whole intervals of {}", top::Window::max_intervals,
                          human_duration(interval_ns_));
     }
     options.no_pager = true;
@@ -127,7 +125,7 @@ class TopCommand final : public Command {
   }
 
   static std::string state(const CommonOptions& options, std::optional<double> speed) {
-    if (speed) return fmt::format("replay at {:g}x", *speed);
+    if (speed) return format_text("replay at {:g}x", *speed);
     return options.interface.name.empty() ? "from a pipe" : "live on " + printable(options.interface.name);
   }
 

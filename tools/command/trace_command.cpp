@@ -3,10 +3,9 @@
 #include <algorithm>
 #include <memory>
 
-#include <fmt/format.h>
-
 #include "analysis/records/record_selection.h"
 #include "analysis/run/record_reading.h"
+#include "base/support/format.h"
 #include "options/command.h"
 #include "command/has_result.h"
 #include "options/option_kinds.h"
@@ -55,7 +54,7 @@ class TraceCommand final : public Command {
     } else if (by_ == "trace" || !trace_id_.empty()) {
       what.by = trace::Options::By::trace_id;
     } else if (by_ != "offset") {
-      return usage_error(context, "trace", fmt::format("--by: invalid value '{}' (expected offset, key or trace)", by_));
+      return usage_error(context, "trace", format_text("--by: invalid value '{}' (expected offset, key or trace)", by_));
     }
     if ((by_ == "key" && !trace_id_.empty()) || (by_ == "trace" && !filter_.keys.empty()))
       return usage_error(context, "trace", "--by conflicts with --key or --trace-id");

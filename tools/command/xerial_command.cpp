@@ -4,9 +4,7 @@
 #include <cerrno>
 #include <vector>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
+#include "base/support/format.h"
 #include "platform/files.h"
 #include "process/words.h"
 #include "command/shared/byte_input.h"
@@ -51,8 +49,8 @@ struct Blocks final : FramingVisitor {
 
   [[nodiscard]] std::string text() const {
     if (count == 0) return "0 blocks";
-    return fmt::format("{} block{} of {}{} compressed bytes{}", count, count == 1 ? "" : "s", fmt::join(sizes, ", "),
-                       count > listed ? ", ..." : "", count > listed ? fmt::format(" (at most {})", largest) : "");
+    return format_text("{} block{} of {}{} compressed bytes{}", count, count == 1 ? "" : "s", join_text(sizes, ", "),
+                       count > listed ? ", ..." : "", count > listed ? format_text(" (at most {})", largest) : "");
   }
 
   static constexpr std::size_t listed = 16;
@@ -87,7 +85,7 @@ class XerialCommand final : public Command {
   int run(Context& context) override {
     if (what_ != "encode" && what_ != "decode")
       return usage_error(context, "xerial",
-                         what_.empty() ? "encode or decode?" : fmt::format("'{}' is neither encode nor decode", what_));
+                         what_.empty() ? "encode or decode?" : format_text("'{}' is neither encode nor decode", what_));
     const bool encoding = what_ == "encode";
     if (!encoding && (raw_ || little_endian_ || !block_size_.empty()))
       return usage_error(context, "xerial", "--block-size, --raw and --little-endian go with encode only");
@@ -98,7 +96,7 @@ class XerialCommand final : public Command {
       const auto size = parse_size(block_size_);
       if (!size || *size == 0 || *size > (512u << 20))
         return usage_error(context, "xerial",
-                           fmt::format("--block-size: '{}' is not a size from 1 to 512M", block_size_));
+                           format_text("--block-size: '{}' is not a size from 1 to 512M", block_size_));
       how.xerial_block = static_cast<std::uint32_t>(*size);
     }
     if (little_endian_) how.xerial_version = how.xerial_compatible = swapped_one;
@@ -154,16 +152,16 @@ class XerialCommand final : public Command {
       context.diagnostics.error(name(), result.recognised ? result.error : "this is text, but not hex, a hex dump, base64 or a byte array");
       return status_findings;
     }
-    const auto joined = [](const Paste& paste) { return fmt::format("{}", fmt::join(paste.chunks, "")); };
+    const auto joined = [](const Paste& paste) { return join_text(paste.chunks, ""); };
     const Paste& best = *std::ranges::max_element(result.readings, {}, [&](const Paste& paste) { return likeness(context, bytes_of(joined(paste))); });
     if (!best.warning.empty()) context.diagnostics.warning(name(), best.warning);
     return decode(context, bytes_of(joined(best)));
   }
 
   int failed(Context& context, const Mistake& mistake) const {
-    std::string place = fmt::format("at byte {}", mistake.offset);
+    std::string place = format_text("at byte {}", mistake.offset);
     if (!mistake.expected.empty()) place += (mistake.length == 0 ? ": insert " : ": should be ") + mistake.expected;
-    context.diagnostics.error(name(), fmt::format("{} ({})", mistake.message, place));
+    context.diagnostics.error(name(), format_text("{} ({})", mistake.message, place));
     return status_findings;
   }
 
@@ -204,7 +202,7 @@ class XerialCommand final : public Command {
       return failed(context, mistake);
     }
     if (!out.xerial) {
-      context.diagnostics.detail(name(), fmt::format("one raw block, {} bytes", out.data.size()));
+      context.diagnostics.detail(name(), format_text("one raw block, {} bytes", out.data.size()));
       return status_done;
     }
     const Blocks blocks(bytes);
@@ -212,11 +210,11 @@ class XerialCommand final : public Command {
       context.diagnostics.warning(name(), what + '.' + lint::BatchEffect().add(kind).of_consumers());
     };
     if (blocks.streams > 1)
-      warn(fmt::format("the data has {} concatenated xerial streams", blocks.streams), lint::BadBatch::xerial_streams);
+      warn(format_text("the data has {} concatenated xerial streams", blocks.streams), lint::BadBatch::xerial_streams);
     if (blocks.surplus > 0)
-      warn(fmt::format("the last block is followed by stray bytes ({})", blocks.surplus),
+      warn(format_text("the last block is followed by stray bytes ({})", blocks.surplus),
            lint::BadBatch::bytes_after_xerial);
-    context.diagnostics.detail(name(), fmt::format("xerial framing, {} bytes in {}", out.data.size(), blocks.text()));
+    context.diagnostics.detail(name(), format_text("xerial framing, {} bytes in {}", out.data.size(), blocks.text()));
     return status_done;
   }
 

@@ -11,9 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
+#include "base/support/format.h"
 #include "capture/file/libpcap.h"
 #include "capture/net/segment_writer.h"
 #include "live/privileges.h"
@@ -27,15 +25,15 @@ constexpr int snapshot_length = 262144;
 
 std::string kernel_filter(const analysis::PortSet& ports, const std::string& filter) {
   std::vector<std::string> ranges;
-  for (const auto& [first, last] : ports.ranges()) ranges.push_back(fmt::format("tcp portrange {}-{}", first, last));
+  for (const auto& [first, last] : ports.ranges()) ranges.push_back(format_text("tcp portrange {}-{}", first, last));
   if (ranges.empty()) return filter;
-  return fmt::format("({}){}", fmt::join(ranges, " or "), filter.empty() ? "" : fmt::format(" and ({})", filter));
+  return format_text("({}){}", join_text(ranges, " or "), filter.empty() ? "" : format_text(" and ({})", filter));
 }
 
 std::string how_to_get_permission() {
   std::error_code unknown;
   const std::string program = std::filesystem::read_symlink("/proc/self/exe", unknown);
-  return fmt::format(
+  return format_text(
       "no permission to capture. Run kparse with sudo, or grant the right once with 'sudo setcap cap_net_raw=ep {}'; a "
       "container needs --cap-add NET_RAW. kparse proxy needs no privileges",
       unknown ? "PATH-TO-KPARSE" : program);
@@ -98,7 +96,7 @@ class Interface final : public PacketProducer {
       pollfd input{.fd = pcap_.get_selectable_fd(handle_), .events = POLLIN, .revents = 0};
       ::poll(&input, 1, delivery_timeout_ms / 2);
       const int count = pcap_.dispatch(handle_, batch_size, on_packet, reinterpret_cast<u_char*>(this));
-      if (count < 0) return fmt::format("{}: capture failed: {}", options_.name, pcap_.geterr(handle_));
+      if (count < 0) return format_text("{}: capture failed: {}", options_.name, pcap_.geterr(handle_));
       count_drops();
       if (past_end_ || (deadline && count == 0 && Clock::now() >= *deadline)) return "";
     }
@@ -138,7 +136,7 @@ class Interface final : public PacketProducer {
     for (const pcap_if_t* device = all; device != nullptr; device = device->next)
       if (device->addresses != nullptr) names.emplace_back(device->name);
     pcap_.freealldevs(all);
-    return fmt::format("{}", fmt::join(names, ", "));
+    return join_text(names, ", ");
   }
 
   const capture::Libpcap& pcap_;

@@ -15,8 +15,7 @@
 #include <cstring>
 #include <optional>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "platform/process/posix/sudo.h"
 
 namespace kparse::cli {
@@ -49,16 +48,16 @@ bool drop_capabilities() noexcept {
 std::string drop_privileges(const std::string& user) {
   if (!user.empty()) {
     const passwd* const entry = ::getpwnam(user.c_str());
-    if (entry == nullptr) return fmt::format("--user: there is no user '{}'", user);
+    if (entry == nullptr) return format_text("--user: there is no user '{}'", user);
     if (!become({entry->pw_uid, entry->pw_gid}))
-      return fmt::format("--user: cannot become '{}': {}", user, std::strerror(errno));
+      return format_text("--user: cannot become '{}': {}", user, std::strerror(errno));
   } else if (::getuid() != 0) {
-    if (!become({::getuid(), ::getgid()})) return fmt::format("cannot drop privileges: {}", std::strerror(errno));
+    if (!become({::getuid(), ::getgid()})) return format_text("cannot drop privileges: {}", std::strerror(errno));
   } else {
     // This fails in a container that has no other user or lacks CAP_SETUID. Root then only loses its capabilities.
     (void)become(invoking_user().value_or(nobody));
   }
-  return drop_capabilities() ? "" : fmt::format("cannot drop capabilities: {}", std::strerror(errno));
+  return drop_capabilities() ? "" : format_text("cannot drop capabilities: {}", std::strerror(errno));
 }
 
 void give_to_invoking_user(int descriptor) noexcept {

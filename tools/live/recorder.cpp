@@ -11,9 +11,8 @@
 #include <cstring>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "analysis/render/human.h"
+#include "base/support/format.h"
 #include "live/privileges.h"
 #include "platform/descriptors.h"
 #include "platform/process/permissions.h"
@@ -73,15 +72,15 @@ bool Recorder::open(std::string header) {
     file.descriptor = ::open(file.path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     const bool existed = file.descriptor < 0 && errno == EEXIST;
     if (existed) file.descriptor = ::open(file.path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-    struct stat status {};
+    struct stat status{};
     if (file.descriptor < 0 || ::fstat(file.descriptor, &status) != 0) {
-      diagnostics_.error(file.path, fmt::format("cannot be created: {}", std::strerror(errno)));
+      diagnostics_.error(file.path, format_text("cannot be created: {}", std::strerror(errno)));
       return false;
     }
     file.regular = S_ISREG(status.st_mode);
     if (file.regular && existed) {
       if (!platform::restrict_permissions(file.descriptor, platform::owner_only)) {
-        diagnostics_.error(file.path, fmt::format("cannot be made private: {}", std::strerror(errno)));
+        diagnostics_.error(file.path, format_text("cannot be made private: {}", std::strerror(errno)));
         return false;
       }
       continue;  // It keeps its content until the capture starts, because the command may yet be refused.
@@ -118,7 +117,7 @@ void Recorder::run() {
     const bool had_error = !error_.empty();
     write_blocks(blocks);
     if (!had_error && !error_.empty())
-      diagnostics_.error(files_[current_].path, fmt::format("cannot be written: {}. Packets are not recorded", error_));
+      diagnostics_.error(files_[current_].path, format_text("cannot be written: {}. Packets are not recorded", error_));
   }
 }
 
@@ -184,7 +183,7 @@ bool Recorder::finish() {
   }
   if (missing_ == 0 && error_.empty()) return true;
   diagnostics_.error(options_.path,
-                     fmt::format("{} not recorded: {}", analysis::plural(missing_, "packet was", "packets were"),
+                     format_text("{} not recorded: {}", analysis::plural(missing_, "packet was", "packets were"),
                                  error_.empty() ? "writing was too slow" : error_));
   return false;
 }

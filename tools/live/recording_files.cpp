@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The names and the first blocks of a recording's files.
-#include <fmt/format.h>
 
+#include "base/support/format.h"
 #include "kparse/version.h"
 #include "live/recorder.h"
 #include "platform/paths.h"
@@ -10,7 +10,7 @@ namespace kparse::cli {
 
 std::string ring_file(std::string_view path, std::uint32_t number) {
   const std::string_view extension = platform::extension(path);
-  return fmt::format("{}-{:02}{}", path.substr(0, path.size() - extension.size()), number, extension);
+  return format_text("{}-{:02}{}", path.substr(0, path.size() - extension.size()), number, extension);
 }
 
 std::string recording_header(std::string_view comment, std::uint16_t link_type) {

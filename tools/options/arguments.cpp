@@ -3,9 +3,8 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "options/habits.h"
 #include "platform/files.h"
 #include "base/support/url.h"
@@ -16,7 +15,7 @@ namespace {
 std::vector<std::string> completions_of(const std::vector<std::string>& names, std::string_view typed) {
   std::vector<std::string> meant;
   std::ranges::copy_if(names, std::back_inserter(meant), [typed](const auto& name) { return name.starts_with(typed); });
-  std::ranges::sort(meant);
+  sort_rows(meant);
   return meant;
 }
 
@@ -43,7 +42,7 @@ std::string expand_options(const std::vector<OptionName>& options, std::vector<s
     if (arg.size() < 2 || arg[0] != '-') continue;
     if (arg[1] != '-') {
       const auto known = find(arg.substr(0, 2));
-      if (known == options.end()) return fmt::format("unknown option '{}'{}", arg.substr(0, 2), hint_among_listed(arg, options));
+      if (known == options.end()) return format_text("unknown option '{}'{}", arg.substr(0, 2), hint_among_listed(arg, options));
       if (known->takes_value && arg.size() == 2) ++i;
       continue;
     }
@@ -54,9 +53,9 @@ std::string expand_options(const std::vector<OptionName>& options, std::vector<s
       const std::vector<std::string> meant = completions_of(names, name);
       const std::string value = equals != std::string::npos ? arg.substr(equals + 1) : i + 1 < args.size() ? args[i + 1] : "";
       if (is_record_filter(name, value))
-        return fmt::format("unknown option '--{0}'; to find records, use kparse records --{0}", name);
-      if (meant.size() > 1) return fmt::format("'--{}' could be --{}", name, fmt::join(meant, " or --"));
-      if (meant.empty()) return fmt::format("unknown option '--{}'{}", name, hint_among_listed("--" + name, options));
+        return format_text("unknown option '--{0}'; to find records, use kparse records --{0}", name);
+      if (meant.size() > 1) return format_text("'--{}' could be --{}", name, join_text(meant, " or --"));
+      if (meant.empty()) return format_text("unknown option '--{}'{}", name, hint_among_listed("--" + name, options));
       arg.replace(2, name.size(), meant[0]);
       name = meant[0];
     }

@@ -3,9 +3,8 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "analysis/pipeline/not_seen.h"
+#include "base/support/format.h"
 #include "live/feed.h"
 #include "platform/process/interrupt.h"
 #include "process/memory_file.h"
@@ -44,7 +43,7 @@ int check_status(Context& context, const Check& check, int status) {
   const int overall = overall_status(
       {status, check.failed ? status_findings : status_done, check.doubt.empty() ? status_done : status_input});
   if (overall == status_input && status == status_done)
-    context.diagnostics.error(check.file, fmt::format("{}: the result is inconclusive: {}", check.option, check.doubt));
+    context.diagnostics.error(check.file, format_text("{}: the result is inconclusive: {}", check.option, check.doubt));
   return overall;
 }
 

@@ -3,11 +3,12 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
 #include <CLI/App.hpp>
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
 
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "base/support/url.h"
 #include "options/arguments.h"
 #include "platform/files.h"
@@ -20,7 +21,7 @@ bool store_value(Option& row, const std::string& typed) {
   const bool as_typed = row.urls == Option::Urls::as_typed;
   const std::string shown = as_typed ? url::without_credentials(typed) : url::shown_argument(typed);
   if (row.urls == Option::Urls::refused && shown != typed)
-    throw WrongValue(fmt::format("invalid value '{}' for {} (it cannot be a URL with a user, a password or a query)",
+    throw WrongValue(format_text("invalid value '{}' for {} (it cannot be a URL with a user, a password or a query)",
                                  shown, row.name()));
   row.given.push_back(shown);
   return row.set(as_typed ? typed : shown);
@@ -34,7 +35,7 @@ std::vector<std::string> expanded_for_windows(const Option& row, const std::vect
     if (const std::size_t quote = value.find('"');
         quote != std::string::npos && platform::is_folder(value.substr(0, quote))) {
       if (quote + 1 < value.size())
-        throw WrongValue(fmt::format("remove the backslash after '{}': Windows takes it to escape the closing quote",
+        throw WrongValue(format_text("remove the backslash after '{}': Windows takes it to escape the closing quote",
                                      value.substr(0, quote)));
       value.pop_back();
     }
@@ -42,7 +43,7 @@ std::vector<std::string> expanded_for_windows(const Option& row, const std::vect
     if (row.access == Option::Access::input && platform::has_wildcard(value)) matches = platform::expand_pattern(value);
     if (matches.empty()) matches = {value};
     if (matches.size() > 1 && row.kind != Option::Kind::repeated && row.kind != Option::Kind::remaining)
-      throw WrongValue(fmt::format("'{}' matches {} files, but {} takes one", value, matches.size(), row.name()));
+      throw WrongValue(format_text("'{}' matches {} files, but {} takes one", value, matches.size(), row.name()));
     names.insert(names.end(), matches.begin(), matches.end());
   }
   return names;
@@ -56,7 +57,7 @@ bool store_values(Option& row, std::vector<std::string> values) {
 
 /// CLI11 quotes words as they were typed. A password may have blanks, so only the words show where a URL ends.
 std::string without_credentials_of(std::vector<std::string> words, std::string message) {
-  std::ranges::sort(words, std::greater(), &std::string::size);
+  sort_rows(words, std::greater(), &std::string::size);
   for (const std::string& word : words) {
     const std::string shown = url::shown_argument(word);
     if (shown == word) continue;
@@ -72,7 +73,7 @@ void declare_row(CLI::App& app, Option& row) {
   if (row.kind == Option::Kind::flag) {
     app.add_flag(row.names, *row.flag)->each([&row](const std::string& value) { row.given.push_back(value); });
   } else if (row.kind == Option::Kind::attached_value) {
-    app.add_flag(fmt::format("{}{{{}}}", row.names, row.implied))->each([&row](const std::string& value) {
+    app.add_flag(format_text("{}{{{}}}", row.names, row.implied))->each([&row](const std::string& value) {
       store_value(row, value);
     });
   } else {
@@ -105,9 +106,9 @@ std::vector<OptionName> option_names(const OptionTable& table) {
 std::string wrong_combination(const OptionTable& table) {
   for (const Option& row : table.rows) {
     if (row.given.empty()) continue;
-    if (!row.needs.empty() && !table.was_given(row.needs)) return fmt::format("{} requires {}", row.name(), row.needs);
+    if (!row.needs.empty() && !table.was_given(row.needs)) return format_text("{} requires {}", row.name(), row.needs);
     if (!row.excludes.empty() && table.was_given(row.excludes))
-      return fmt::format("{} excludes {}", row.excludes, row.name());
+      return format_text("{} excludes {}", row.excludes, row.name());
   }
   return "";
 }
@@ -149,16 +150,16 @@ std::string parse_binding_options(OptionTable& table, const std::vector<std::str
   std::vector<std::string> expanded = words;
   if (std::string wrong = expand_options(option_names(table), expanded); !wrong.empty()) return wrong;
   if (const auto [typed, full] = std::ranges::mismatch(words, expanded); typed != words.end())
-    return fmt::format("unknown option '{}'; did you mean {}?", url::shown_argument(*typed),
+    return format_text("unknown option '{}'; did you mean {}?", url::shown_argument(*typed),
                        url::shown_argument(*full));
   Option arguments{{}, Option::Kind::remaining, [](const std::string& word) -> bool {
-                     throw WrongValue(fmt::format("'{}' is neither an option nor the value of one", word));
+                     throw WrongValue(format_text("'{}' is neither an option nor the value of one", word));
                    }};
   arguments.urls = Option::Urls::shortened;
   const ParsedLine parsed = parse_words(table, words, &arguments);
   if (!parsed.error.empty()) return parsed.error;
   for (const Option& row : table.rows)
-    if (!row.given.empty() && !row.for_bindings) return fmt::format("{} is only for the command line", row.name());
+    if (!row.given.empty() && !row.for_bindings) return format_text("{} is only for the command line", row.name());
   return parsed.wants_help ? "--help is only for the command line" : "";
 }
 

@@ -4,8 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "built_with.h"
 #include "process/words.h"
 
@@ -106,7 +105,7 @@ constexpr std::pair<std::string_view, std::string_view> command_habits[] = {
 };
 
 bool lists_word(std::string_view words, std::string_view word, char separator = ' ') {
-  return contains(fmt::format("{0}{1}{0}", separator, words), fmt::format("{0}{1}{0}", separator, word));
+  return contains(format_text("{0}{1}{0}", separator, words), format_text("{0}{1}{0}", separator, word));
 }
 
 bool has_all_options(std::string_view text, const std::vector<OptionName>& options) {
@@ -141,17 +140,17 @@ std::string hint_for_format(std::string_view typed, const std::vector<OptionName
   const std::string_view names[] = {typed == "--jsonl" ? "ndjson" : typed.substr(2), json ? "json" : "",
                                     json ? "ndjson" : ""};
   for (const std::string_view name : names)
-    if (!name.empty() && lists_word(format->values, name, '|')) return fmt::format("; use --format {}", name);
+    if (!name.empty() && lists_word(format->values, name, '|')) return format_text("; use --format {}", name);
   if (!json && !lists_word("--csv --tsv --html --xml --yaml", typed)) return "";
-  return fmt::format("; this command has --format {}", format->values);
+  return format_text("; this command has --format {}", format->values);
 }
 
 }  // namespace
 
 std::string hint_for_option(std::string_view typed, const std::vector<OptionName>& options) {
   if (!typed.starts_with("--")) {
-    const std::string doubled = fmt::format("-{}", typed.substr(0, typed.find('=')));
-    if (std::ranges::count(options, doubled, &OptionName::name) > 0) return fmt::format("; did you mean {}?", doubled);
+    const std::string doubled = format_text("-{}", typed.substr(0, typed.find('=')));
+    if (std::ranges::count(options, doubled, &OptionName::name) > 0) return format_text("; did you mean {}?", doubled);
     if (lists_word("-tt -ttt -tttt", typed)) return "";  // tcpdump's forms of times, and no topic.
     typed = typed.substr(0, 2);
   }
@@ -162,13 +161,13 @@ std::string hint_for_option(std::string_view typed, const std::vector<OptionName
     is_habit = true;
     for (const HabitHint& hint : {habit.hint, habit.otherwise})
       if (!hint.text.empty() && has_all_options(hint.text, options) && has_all_options(hint.needs, options))
-        return fmt::format("; {}", hint.text);
+        return format_text("; {}", hint.text);
   }
   if (is_habit || typed.size() == 2) return "";
   const auto meant = std::ranges::find_if(options, [typed](const OptionName& option) {
     return option.name.starts_with("--") && is_typing_error(typed.substr(2), option.name.substr(2));
   });
-  return meant == options.end() ? "" : fmt::format("; did you mean {}?", meant->name);
+  return meant == options.end() ? "" : format_text("; did you mean {}?", meant->name);
 }
 
 std::string nearest(std::string_view typed, const std::vector<std::string>& names) {
@@ -185,9 +184,9 @@ std::string nearest(std::string_view typed, const std::vector<std::string>& name
 
 std::string hint_for_command(std::string_view typed, const std::vector<std::string>& commands) {
   for (const auto& [words, command] : command_habits)
-    if (lists_word(words, typed)) return fmt::format("; use kparse {}", command);
+    if (lists_word(words, typed)) return format_text("; use kparse {}", command);
   const std::string meant = nearest(typed, commands);
-  return meant.empty() ? "" : fmt::format("; did you mean '{}'?", meant);
+  return meant.empty() ? "" : format_text("; did you mean '{}'?", meant);
 }
 
 }  // namespace kparse::cli

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "options/header_setup.h"
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "process/whole_file.h"
 #include "options/option_kinds.h"
 #include "options/parse.h"
@@ -22,8 +21,8 @@ int HeaderSetup::load(Context& context) {
     if (const auto problem = names.parse(list)) {
       context.out.discard();
       std::string what(problem.what);
-      if (!problem.where.empty()) what += fmt::format(": '{}'", problem.where);
-      context.diagnostics.error(fmt::format("{}:{}", o.header_register, problem.line), what);
+      if (!problem.where.empty()) what += format_text(": '{}'", problem.where);
+      context.diagnostics.error(format_text("{}:{}", o.header_register, problem.line), what);
       return status_usage;
     }
   }
@@ -32,7 +31,7 @@ int HeaderSetup::load(Context& context) {
 }
 
 void add_count_option(OptionTable& table, std::string_view entries, std::uint64_t& count) {
-  add_value(table, {"--count,-c", "N", fmt::format("Stop after N {}", entries), option_group::own, "a positive number"},
+  add_value(table, {"--count,-c", "N", format_text("Stop after N {}", entries), option_group::own, "a positive number"},
             [&count](const std::string& text) { return (count = parse_size(text).value_or(0)) > 0; });
 }
 

@@ -5,10 +5,9 @@
 #include <cstdlib>
 #include <ctime>
 
-#include <fmt/format.h>
-
 #include "analysis/pipeline/log_segment_files.h"
 #include "analysis/render/human.h"
+#include "base/support/format.h"
 #include "base/support/saturate.h"
 #include "capture/file/source.h"
 #include "kparse/analysis/inputs.h"
@@ -87,7 +86,7 @@ void warn_if_local(std::string_view option, std::int64_t time, TimeResolver& res
   const std::int64_t as_local = saturated_sum(after_start, -offset * ns_per_second);
   if (as_local < -60 * ns_per_second || (after_start >= 0 && after_start < as_local)) return;
   const std::int64_t minutes = std::abs(offset) / 60;
-  diagnostics.warning("", fmt::format("{} has no time zone and is taken as UTC. For local time, append {}{:02}:{:02}",
+  diagnostics.warning("", format_text("{} has no time zone and is taken as UTC. For local time, append {}{:02}:{:02}",
                                       option, offset < 0 ? '-' : '+', minutes / 60, minutes % 60));
 }
 
@@ -96,14 +95,14 @@ void resolve_times(CommonOptions& o, Diagnostics& diagnostics, bool segments = f
   const bool can_look = std::ranges::none_of(o.captures, [](const auto& name) { return name == "-" || is_pipe(name); });
   const auto resolve = [&](std::string_view option, const TypedTime& typed) {
     const std::int64_t time = resolver.resolve(typed, o.from_ns);
-    diagnostics.detail("", fmt::format("{} is {}", option, rfc3339(time)));
+    diagnostics.detail("", format_text("{} is {}", option, rfc3339(time)));
     if (typed.zone_assumed && can_look) warn_if_local(option, time, resolver, diagnostics);
     return time;
   };
   if (o.from) o.from_ns = resolve("--from", *o.from);
   if (o.to) o.to_ns = resolve("--to", *o.to);
   if (o.from_ns && o.to_ns && *o.from_ns > *o.to_ns)
-    diagnostics.warning("", fmt::format("--from ({}) is later than --to ({})", rfc3339(*o.from_ns), rfc3339(*o.to_ns)));
+    diagnostics.warning("", format_text("--from ({}) is later than --to ({})", rfc3339(*o.from_ns), rfc3339(*o.to_ns)));
 }
 
 }  // namespace

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "options/lint_setup.h"
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "process/memory_file.h"
 #include "process/words.h"
 #include "options/option_kinds.h"
@@ -58,7 +57,7 @@ bool ConfigOptions::load(Context& context, findings::Config& config) const {
   searches && !diagnostics.redirected() ? diagnostics.warning(file, used) : diagnostics.detail(file, used);
   const findings::ConfigError error = findings::read_config(file, config);
   if (error.message.empty()) return true;
-  context.diagnostics.error(file, error.line > 0 ? fmt::format("line {}: {}", error.line, error.message) : error.message);
+  context.diagnostics.error(file, error.line > 0 ? format_text("line {}: {}", error.line, error.message) : error.message);
   return false;
 }
 

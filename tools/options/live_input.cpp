@@ -3,10 +3,9 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "analysis/pipeline/connection_split.h"
 #include "analysis/pipeline/not_seen.h"
+#include "base/support/format.h"
 #include "built_with.h"
 #include "options/option_kinds.h"
 #include "options/parse.h"
@@ -69,7 +68,7 @@ void add_recording_options(OptionTable& table, CommonOptions& o) {
   add_value(
       table,
       {"--ring", "NxSIZE", "With -w, keep only the newest N files of SIZE each, such as 10x100M", option_group::live,
-       fmt::format("2 to {} files of at least 1K, such as 10x100M", RecordingOptions::max_files)},
+       format_text("2 to {} files of at least 1K, such as 10x100M", RecordingOptions::max_files)},
       [&o](const std::string& text) { return parse_ring(text, o.recording); })
       .command_line_only()
       .needs = "--write";
@@ -85,10 +84,10 @@ std::string check_input_arguments(const OptionTable& table, Command& command, Co
     constexpr bool can_capture = !built_with::lacks("live-capture");
     for (const char* name : {"--duration", "--write", "--buffer", "--user"})
       if (table.was_given(name))
-        return fmt::format("{} is for a live capture{}", name,
+        return format_text("{} is for a live capture{}", name,
                            can_capture ? ": add -i INTERFACE" : ", which this build of kparse lacks");
     if (!o.captures.empty() || command.runs_without_capture()) return command.check_arguments(o);
-    return fmt::format("missing capture file (use - for standard input{})", can_capture ? ", or -i INTERFACE" : "");
+    return format_text("missing capture file (use - for standard input{})", can_capture ? ", or -i INTERFACE" : "");
   }
   for (const auto& time : {o.from, o.to})
     if (time && time->kind == TypedTime::Kind::before_end)
@@ -98,7 +97,7 @@ std::string check_input_arguments(const OptionTable& table, Command& command, Co
   o.captures.insert(o.captures.begin() + static_cast<std::ptrdiff_t>(beside), o.interface.name);
   if (std::string wrong = command.check_arguments(o); !wrong.empty()) return wrong;
   if (o.captures.size() == beside + 1) return "";
-  return fmt::format("-i cannot be combined with the capture '{}'; a capture filter goes in --filter",
+  return format_text("-i cannot be combined with the capture '{}'; a capture filter goes in --filter",
                      o.captures.back());
 }
 
@@ -114,7 +113,7 @@ int LiveInput::open(CommonOptions& options, Diagnostics& diagnostics) {
   options.idle_timeout_ns = live_idle_timeout_ns;
   options.packet_filter.clear();  // The kernel applies it.
   if (!feed_->record(options.recording, "Captured on " + name)) return status_input;
-  diagnostics.warning("", fmt::format("capturing on {}{}", name, options.duration_ns ? "" : "; press Ctrl-C to stop"));
+  diagnostics.warning("", format_text("capturing on {}{}", name, options.duration_ns ? "" : "; press Ctrl-C to stop"));
   return status_done;
 }
 

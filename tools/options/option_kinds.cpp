@@ -4,9 +4,7 @@
 #include <cstdlib>
 #include <utility>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
+#include "base/support/format.h"
 #include "options/parse.h"
 #include "process/words.h"
 
@@ -34,7 +32,7 @@ std::vector<std::string> Option::spellings() const {
 }
 
 std::string invalid_value(std::string_view option, std::string_view value, std::string_view expected) {
-  return fmt::format("invalid value '{}' for {} (expected {})", value, option, expected);
+  return format_text("invalid value '{}' for {} (expected {})", value, option, expected);
 }
 
 ValueParser append_to(std::vector<std::string>& list) {
@@ -96,7 +94,7 @@ Option& add_comma_list(OptionTable& table, const OptionText& text, ValueParser p
 
 Option& add_choice(OptionTable& table, OptionText text, const std::vector<std::string_view>& choices,
                    std::function<void(std::size_t)> store) {
-  if (text.type.empty()) text.type = fmt::format("{}", fmt::join(choices, "|"));
+  if (text.type.empty()) text.type = join_text(choices, "|");
   for (std::size_t i = 0; i < choices.size(); ++i)
     text.expected.append(i == 0 ? "" : i + 1 == choices.size() ? " or " : ", ").append(choices[i]);
   return add_value(table, text, [choices, store = std::move(store)](const std::string& value) {

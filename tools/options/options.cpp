@@ -4,8 +4,7 @@
 #include <cstdlib>
 #include <limits>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "options/live_input.h"
 #include "options/option_kinds.h"
 #include "options/output_guard.h"
@@ -57,7 +56,7 @@ bool add_api(const std::string& text, std::vector<std::string>& to) {
     return true;
   }
   if (!match.nearest.empty())
-    throw WrongValue(fmt::format("unknown API '{}' for --api; did you mean {}?", text, match.nearest));
+    throw WrongValue(format_text("unknown API '{}' for --api; did you mean {}?", text, match.nearest));
   const auto key = parse_range(text);
   if (!key || key->first != key->last || key->first > INT16_MAX) return false;
   to.push_back(std::to_string(key->first));
@@ -69,7 +68,7 @@ void add_output_options(OptionTable& table, CommonOptions& o, const std::vector<
     std::vector<Choice<Format>> choices;
     for (const Format f : formats) choices.push_back({name_of(f), f});
     o.format = formats.front();
-    add_enum(table, {"--format", "", fmt::format("Output format (default: {})", name_of(o.format)), output}, o.format,
+    add_enum(table, {"--format", "", format_text("Output format (default: {})", name_of(o.format)), output}, o.format,
              choices)
         .command_line_only();
   }

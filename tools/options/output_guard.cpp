@@ -7,9 +7,8 @@
 #include <optional>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "base/support/ascii.h"
+#include "base/support/format.h"
 #include "capture/file/log_segment.h"
 #include "capture/file/source.h"
 #include "capture/file/unwrap.h"
@@ -103,7 +102,7 @@ std::string_view protected_kind(const std::string& name, Content content) {
 /// The same for all names of one file, also if it does not exist yet.
 std::string identity_of(const std::string& name) {
   const std::optional<FileId> id = file_id(name);
-  return id ? fmt::format("{}:{}", id->device, id->number) : platform::identity_of_new_file(name);
+  return id ? format_text("{}:{}", id->device, id->number) : platform::identity_of_new_file(name);
 }
 
 }  // namespace
@@ -116,10 +115,10 @@ std::string check_outputs(const OptionTable& table) {
     for (const std::string& name : row.paths()) {
       if (name.empty() || name == "-" || platform::status_of(name).kind == FileKind::device) continue;
       const std::string_view other = written.emplace(identity_of(name), row.name()).first->second;
-      if (other != row.name()) return fmt::format("{}: {} and {} name the same file", name, other, row.name());
+      if (other != row.name()) return format_text("{}: {} and {} name the same file", name, other, row.name());
       // Unlike Unix, Windows can let a user replace a file that they cannot even look at.
       if (platform::is_windows && !platform::exists(name) && (errno == EACCES || errno == EBUSY))
-        return fmt::format("{}: cannot be examined ({}); the result needs another name", name, platform::error_text());
+        return format_text("{}: cannot be examined ({}); the result needs another name", name, platform::error_text());
       const std::optional<FileId> id = file_id(name);
       if (!id || !platform::exists(name)) continue;
       if (!inputs) inputs = inputs_except(table, row.updates);
@@ -132,7 +131,7 @@ std::string check_outputs(const OptionTable& table) {
         if (errno == EBUSY) return name + ": is open in another program; close it, or give the result another name";
       }
       if (const std::string_view kind = protected_kind(name, row.content); !kind.empty())
-        return fmt::format(
+        return format_text(
             "{}: is {}, and would be replaced; the result needs another name. To replace it on purpose, delete it "
             "first",
             name, kind);

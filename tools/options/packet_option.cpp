@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "options/packet_option.h"
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "options/option_kinds.h"
 #include "options/parse.h"
 
@@ -18,7 +17,7 @@ std::optional<std::size_t> find_capture(std::string_view typed, const std::vecto
   std::optional<std::size_t> found;
   for (std::size_t i = 0; i < captures.size(); ++i) {
     if (captures[i] == typed) return i;
-    if (!captures[i].ends_with(fmt::format("/{}", typed))) continue;
+    if (!captures[i].ends_with(format_text("/{}", typed))) continue;
     if (found) return std::nullopt;
     found = i;
   }
@@ -42,9 +41,9 @@ std::string PacketOption::resolve(const std::vector<std::string>& captures, std:
     if (!range || range->first == 0 || range->last - range->first > most_packets)
       return invalid_value("--packet", text, "N, N-M or CAPTURE:N, counted from 1, and at most a million packets");
     if (colon == std::string_view::npos && captures.size() > 1)
-      return fmt::format("--packet: of which capture? Write {}:{} for the first", captures[0], text);
+      return format_text("--packet: of which capture? Write {}:{} for the first", captures[0], text);
     const auto file = colon == std::string_view::npos ? 0 : find_capture(text.substr(0, colon), captures);
-    if (!file) return fmt::format("--packet: there is no capture {}", text.substr(0, colon));
+    if (!file) return format_text("--packet: there is no capture {}", text.substr(0, colon));
     ranges.push_back({static_cast<std::uint32_t>(*file), static_cast<std::uint64_t>(range->first),
                       static_cast<std::uint64_t>(range->last)});
   }

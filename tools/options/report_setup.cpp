@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "options/report_setup.h"
 
-#include <fmt/format.h>
-
 #include "analysis/render/human.h"
+#include "base/support/format.h"
 #include "options/check_status.h"
 #include "options/option_kinds.h"
 #include "options/parse.h"
@@ -111,7 +110,7 @@ int ReportSetup::analyze(Context& context, Part& part) const {
   part.frames_words = options_to_repeat(of_all_parts, *make_frames_command());
   if (status != status_usage && !part.events_complete) {
     context.diagnostics.warning(
-        "", fmt::format("the events take more than {} and are not all saved, so a merge will be less exact (raise "
+        "", format_text("the events take more than {} and are not all saved, so a merge will be less exact (raise "
                         "--max-events, or use more shards)",
                         human_bytes(max_event_bytes_)));
   }

@@ -3,9 +3,8 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "analysis/render/human.h"
+#include "base/support/format.h"
 #include "live/privileges.h"
 #include "options/command.h"
 #include "options/output_readers.h"
@@ -129,7 +128,7 @@ int ResultFiles::finish(int status, bool check_failed) {
   if (!withheld && status != status_done) return status;
   if (!said && status != status_input) {
     const char* const outcome = withheld ? "no file was written" : "the result is incomplete";
-    diagnostics_.error("", fmt::format("{}, because {}", outcome, against.reason));
+    diagnostics_.error("", format_text("{}, because {}", outcome, against.reason));
   }
   return status_input;
 }
@@ -140,8 +139,8 @@ bool ResultFiles::report_kept(const std::string& reason) const {
     if (look_at(file.name) == file) kept.push_back(file.name);
   if (kept.empty()) return false;
   const std::string others =
-      kept.size() == 1 ? "" : fmt::format(" (and {})", plural(kept.size() - 1, "other", "others"));
-  diagnostics_.error(kept.front(), fmt::format("the earlier file{} was kept, because {}", others, reason));
+      kept.size() == 1 ? "" : format_text(" (and {})", plural(kept.size() - 1, "other", "others"));
+  diagnostics_.error(kept.front(), format_text("the earlier file{} was kept, because {}", others, reason));
   return true;
 }
 

@@ -3,8 +3,7 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "capture/file/head.h"
 #include "platform/descriptors.h"
 #include "process/memory_file.h"
@@ -29,7 +28,7 @@ std::string check_result_name(const std::string& name, CaptureOrigin least) {
   if (name == "-" || status.kind == FileKind::none || status.kind == FileKind::folder || is_pipe(name)) return "";
   if (status.kind == FileKind::regular && (status.size == 0 || origin_of_capture(head_of_file(name)) >= least))
     return "";
-  return fmt::format(
+  return format_text(
       "{}: is not an earlier result of this kind, and would be replaced, since the last name is that of the result. "
       "To replace it on purpose, name it with -o",
       name);
@@ -47,7 +46,7 @@ std::string format_hint(const CommonOptions& options, const std::vector<Format>&
       {".html", Format::html},    {".htm", Format::html},    {".json", Format::json}, {".ndjson", Format::ndjson},
       {".jsonl", Format::ndjson}, {".sarif", Format::sarif}, {".csv", Format::csv},   {".md", Format::markdown}};
   if (formats.size() < 2) return "";
-  const std::string gets = fmt::format("gets the format {}", name_of(options.format));
+  const std::string gets = format_text("gets the format {}", name_of(options.format));
   if (capture::is_named_like_capture(options.output_file))
     return gets + ", not packets. kparse extract copies packets, and -w records live traffic";
   const std::string_view extension = platform::extension(options.output_file);
@@ -56,8 +55,8 @@ std::string format_hint(const CommonOptions& options, const std::vector<Format>&
     if (!equal_ignoring_case(known, extension) || format == options.format) continue;
     if (format == Format::json && (options.format == Format::ndjson || options.format == Format::sarif)) return "";
     if (format == Format::json && !offered(format) && offered(Format::ndjson)) format = Format::ndjson;
-    return offered(format) ? fmt::format("{}; did you mean --format {}?", gets, name_of(format))
-                           : fmt::format("{}; this command cannot write {}", gets, name_of(format));
+    return offered(format) ? format_text("{}; did you mean --format {}?", gets, name_of(format))
+                           : format_text("{}; this command cannot write {}", gets, name_of(format));
   }
   return "";
 }

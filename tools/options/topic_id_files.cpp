@@ -4,11 +4,10 @@
 #include <algorithm>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "analysis/pipeline/event_source.h"
 #include "analysis/pipeline/log_segment_files.h"
 #include "analysis/render/human.h"
+#include "base/support/format.h"
 #include "capture/file/head.h"
 #include "capture/file/unwrap.h"
 #include "kparse/analysis/inputs.h"
@@ -60,7 +59,7 @@ std::string TopicIdFiles::add(const std::string& file, const TopicNames& names) 
   for (const auto& [id, name] : names) {
     const auto [known, is_new] = names_.try_emplace(id, name);
     if (known->second != name)
-      return fmt::format("topic id {} is '{}' here, but '{}' in another file", uuid_text(id.data()), name,
+      return format_text("topic id {} is '{}' here, but '{}' in another file", uuid_text(id.data()), name,
                          known->second);
     if (is_new) options_.topic_ids.push_back({id, name});
   }
@@ -77,7 +76,7 @@ std::string TopicIdFiles::read_list(const std::string& name) {
       const std::string& known =
           names.try_emplace(partition.topic_id.value_or(TopicNames::key_type()), partition.topic).first->second;
       if (known != partition.topic)
-        return fmt::format("the folders of '{}' and '{}' have the same topic id", known, partition.topic);
+        return format_text("the folders of '{}' and '{}' have the same topic id", known, partition.topic);
     }
     if (!names.empty()) return add(name, names);
     if (platform::exists(path + "/meta.properties"))

@@ -3,8 +3,7 @@
 
 #include <cstdio>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "options/command.h"
 #include "analysis/render/text.h"
 #include "base/support/url.h"
@@ -13,10 +12,10 @@
 namespace kparse::cli {
 
 int usage(const std::string& command, std::string_view message) {
-  const std::string help = command.empty() ? "kparse --help" : fmt::format("kparse {} --help", command);
-  const std::string line = fmt::format("kparse{}{}: {}", command.empty() ? "" : " ", command,
+  const std::string help = command.empty() ? "kparse --help" : format_text("kparse {} --help", command);
+  const std::string line = format_text("kparse{}{}: {}", command.empty() ? "" : " ", command,
                                        printable(url::shown_message(message)));
-  platform::write(platform::standard_error, fmt::format("{}Try '{}'.\n", fit_to_standard_error(line), help));
+  platform::write(platform::standard_error, format_text("{}Try '{}'.\n", fit_to_standard_error(line), help));
   return status_usage;
 }
 

@@ -4,8 +4,7 @@
 #include <cstdlib>
 #include <sstream>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "options/command.h"
 #include "options/option_kinds.h"
 #include "platform/paths.h"
@@ -47,7 +46,7 @@ Paths files_of_folders(const SchemaOptions& options) {
 
 void add_format_option(OptionTable& table, SchemaOptions& options, RecordPart part, const char* help) {
   add_repeated(table,
-               {fmt::format("--{}-schema", name_of(part)), "TOPIC=FILE", help, option_group::values,
+               {format_text("--{}-schema", name_of(part)), "TOPIC=FILE", help, option_group::values,
                 "TOPIC=FILE or TOPIC=FORMAT, such as orders=order.avsc or ids=int64"},
                [&options, part](const std::string& text) {
                  // A topic's name has no slash, so an equals sign after one belongs to a path.
@@ -161,7 +160,7 @@ int ValueSetup::load(CommonOptions& options, Diagnostics& diagnostics) {
   }
   for (const auto& [topics, part, format] : schemas.formats) {
     if (const std::string wrong = decoder_->set_format(topics, part, format); !wrong.empty()) {
-      diagnostics.error("", fmt::format("--{}-schema: {}", name_of(part), wrong));
+      diagnostics.error("", format_text("--{}-schema: {}", name_of(part), wrong));
       return platform::looks_like_path(format) ? status_input : status_usage;
     }
   }
@@ -174,7 +173,7 @@ int ValueSetup::load(CommonOptions& options, Diagnostics& diagnostics) {
 void ValueSetup::finish(Diagnostics& diagnostics) const {
   if (!decoder_) return;
   for (const std::string& topics : decoder_->unused_formats())
-    diagnostics.warning("", fmt::format("the format for the topic '{}' was not used for any record", topics));
+    diagnostics.warning("", format_text("the format for the topic '{}' was not used for any record", topics));
 }
 
 }  // namespace kparse::cli

@@ -18,7 +18,7 @@ version_of() {
 if [ "${1-}" = --only ]; then
   shift
 else
-  set -- libabsl-dev libasio-dev libcli11-dev libfast-float-dev libfmt-dev libhowardhinnant-date-dev \
+  set -- libabsl-dev libasio-dev libcli11-dev libfast-float-dev libhowardhinnant-date-dev \
     libtomlplusplus-dev libutf8proc-dev libutfcpp-dev libxxhash-dev rapidjson-dev "$@"
 fi
 files=()

@@ -5,8 +5,7 @@
 #include <span>
 #include <utility>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "paste/dump_line.h"
 #include "paste/paste.h"
 #include "process/words.h"
@@ -113,10 +112,10 @@ class MemoryReader {
     }
     for (const MemoryLine& line : lines) {
       if (next_ != line.address)
-        return fmt::format("the address in line {} of gdb's dump does not follow from the line before", line.number);
+        return format_text("the address in line {} of gdb's dump does not follow from the line before", line.number);
       for (const std::string_view value : line.values) {
         const auto bits = bits_of(value, unit, binary);
-        if (!bits) return fmt::format("line {} of gdb's dump has a value that is no {}-byte number", line.number, unit);
+        if (!bits) return format_text("line {} of gdb's dump has a value that is no {}-byte number", line.number, unit);
         for (std::size_t i = 0; i < unit; ++i) {
           little_.back() += static_cast<char>(*bits >> (8 * i));
           big_.back() += static_cast<char>(*bits >> (8 * (unit - 1 - i)));

@@ -5,8 +5,7 @@
 #include <cstdint>
 #include <utility>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "paste/dump_line.h"
 #include "paste/paste.h"
 #include "process/words.h"
@@ -102,7 +101,7 @@ std::optional<PasteResult> read_hex_dump(std::string_view text) {
       if (line != SIZE_MAX) broken_line = std::max(broken_line, line);
       if (line != 0) continue;
       if (number_in(first.offset, 16) != 0U)
-        paste.warning = fmt::format("{} {}, not at 0", starts_at_offset, first.offset);
+        paste.warning = format_text("{} {}, not at 0", starts_at_offset, first.offset);
       result.readings.push_back(std::move(paste));
       break;
     }
@@ -110,7 +109,7 @@ std::optional<PasteResult> read_hex_dump(std::string_view text) {
   if (!result.readings.empty()) return result;
   if (!sure || result.may_be_plain_hex) return std::nullopt;
   return paste_error(
-      fmt::format("the offset in line {} of the hex dump does not follow from the line before: a line is "
+      format_text("the offset in line {} of the hex dump does not follow from the line before: a line is "
                   "missing or cut, the lines of two dumps are mixed, or '*' stands for over 16 MiB",
                   broken_line));
 }

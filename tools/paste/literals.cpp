@@ -2,8 +2,7 @@
 // Bytes as string literals of C, Go, Java, JavaScript, Python and strace.
 #include <charconv>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "paste/characters.h"
 #include "paste/paste.h"
 #include "process/words.h"
@@ -63,7 +62,7 @@ std::string take_literal(std::string_view& text, char quote, bool go_style, std:
                  : "";
     if (from[0] == '\\') {
       if (!take_escape(text, bytes, go_style))
-        return fmt::format("the escape at '{}' is not a byte", from.substr(0, 6));
+        return format_text("the escape at '{}' is not a byte", from.substr(0, 6));
     } else if (from[0] != '\n') {
       bytes += from[0];
     }

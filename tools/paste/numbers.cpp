@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "paste/characters.h"
 #include "paste/comments.h"
 #include "paste/paste.h"
@@ -134,7 +133,7 @@ std::optional<PasteResult> read_numbers(std::string_view text, bool decimal_firs
   return paste_error(
       shape->digits % 2 == 0
           ? "a number has an odd number of hex digits, which leaves half a byte"
-          : fmt::format("there is an odd number of hex digits ({}), which leaves half a byte", shape->digits));
+          : format_text("there is an odd number of hex digits ({}), which leaves half a byte", shape->digits));
 }
 
 std::optional<PasteResult> read_arrays(std::string_view pasted) {

@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "base/support/sort_rows.h"
 #include "kparse/convert.h"
 #include "paste/dump_line.h"
 #include "process/words.h"
@@ -39,7 +40,7 @@ std::vector<DumpLine> readings_of_line(std::string_view text, std::size_t number
     if (readings.back().has_text) break;
   }
   if (readings.size() < 2) return readings;  // Sorting would allocate all the same.
-  std::ranges::stable_sort(readings, std::greater{}, [](const DumpLine& line) {
+  sort_rows(readings, std::greater{}, [](const DumpLine& line) {
     return std::tuple(line.has_text, has_distinct_offset(line), starts_dump(line), line.bytes.size());
   });
   return readings;

@@ -6,10 +6,9 @@
 #include <set>
 #include <utility>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "analysis/annotate/cut_body.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "capture/file/head.h"
 #include "capture/net/decoder.h"
 #include "capture/net/segment_writer.h"
@@ -31,7 +30,7 @@ constexpr auto rank_of = [](const auto& reading) {
   return std::pair(reading.fit, reading.fit == Fit::stated ? reading.evidence : 0);
 };
 
-std::string name_and_version(const FoundMessage& m) { return fmt::format("{} v{}", m.message->name, m.version); }
+std::string name_and_version(const FoundMessage& m) { return format_text("{} v{}", m.message->name, m.version); }
 
 std::string layout_name(const FoundMessage& m) {
   return m.size ? "a size prefix, a header and a body" : m.header ? "a header and a body" : "a body alone";
@@ -48,12 +47,12 @@ int evidence_if_unmarked(const Candidate& c) {
 
 /// The first of the best, with a doubt if another one is exact too.
 Candidate best_of(std::vector<Candidate> candidates) {
-  std::ranges::stable_sort(candidates, std::greater{}, rank_of);
+  sort_rows(candidates, std::greater{}, rank_of);
   Candidate best = std::move(candidates.front());
   for (std::size_t i = 1; i < candidates.size() && candidates[i].fit == Fit::exact; ++i) {
     const FoundMessage& other = candidates[i].found;
     if (other.message != best.found.message && best.found.doubt.empty())
-      best.found.doubt = fmt::format("the bytes also decode as {}; choose with --message", name_and_version(other));
+      best.found.doubt = format_text("the bytes also decode as {}; choose with --message", name_and_version(other));
   }
   return best;
 }
@@ -100,11 +99,11 @@ class MessageFinder {
     // Among all versions, one often fits by chance. A size prefix seldom does.
     if (hints_.version < 0 && options.back().first.fit == Fit::exact)
       std::rotate(options.begin(), options.end() - 1, options.end());
-    std::ranges::stable_sort(options, std::greater{}, [](const auto& option) { return rank_of(option.first); });
+    sort_rows(options, std::greater{}, [](const auto& option) { return rank_of(option.first); });
     Interpretation& best = options[0].first;
     const bool may_tie = best.fit == Fit::exact || (best.fit == Fit::stated && hints_.abbreviated);
     if (options.size() > 1 && may_tie && rank_of(options[1].first) == rank_of(best))
-      best.doubt = fmt::format("the bytes were read as {}, but also decode as {}; choose with --header or --frame",
+      best.doubt = format_text("the bytes were read as {}, but also decode as {}; choose with --header or --frame",
                                layout_name(best.messages[0]), layout_name(options[1].first.messages[0]));
     if (best.fit == Fit::none) best.why_unknown = why;
     requests_ = std::move(options[0].second);
@@ -195,8 +194,8 @@ class MessageFinder {
     }
     if (!header || message.kind != Kind::request)
       best.found.doubt =
-          fmt::format("the bytes end early, so the version is a guess (best fit: {}). Choose with --version",
-                      fmt::join(versions, ", "));
+          format_text("the bytes end early, so the version is a guess (best fit: {}). Choose with --version",
+                      join_text(versions, ", "));
     return versions.empty() ? Candidate{} : best;
   }
 
@@ -221,8 +220,8 @@ class MessageFinder {
     if (versions.empty()) return {};
     candidate.found.version = versions.back();
     if (versions.size() > 1)
-      candidate.found.doubt = fmt::format("the bytes decode as versions {}; this is the last. Choose with --version",
-                                          fmt::join(versions, ", "));
+      candidate.found.doubt = format_text("the bytes decode as versions {}; this is the last. Choose with --version",
+                                          join_text(versions, ", "));
     return candidate;
   }
 
@@ -258,14 +257,14 @@ class MessageFinder {
   [[nodiscard]] std::string why_unknown(Bytes bytes) const {
     const RequestHeader header = decode_request_header(bytes);
     if (!requests_.empty() && bytes.size() >= 4 && (header.api == nullptr || header.api_key == 0))
-      return fmt::format(
+      return format_text(
           "if this is a response, its correlation id is wrong: it is {}, but {} {}",
           load_be<std::int32_t>(bytes.data()),
           requests_.size() == 1 ? "the request before it has" : "no request before it has that, only such as",
           requests_.begin()->first);
     if (header.api == nullptr || header.api_key == 0 || header.known || bytes.size() < 8) return "";
     const auto [lowest, highest] = header.api->request->versions;
-    return fmt::format(
+    return format_text(
         "the header says {} v{}, but kparse knows only versions {} to {}. For a response, put its "
         "request before it, or pass --message and --version",
         header.api->name, header.version, lowest, highest);
@@ -409,7 +408,7 @@ Interpretation find_messages(const std::vector<std::string>& chunks, const Messa
     const auto known = std::ranges::find_if(best.messages, [](const FoundMessage& m) { return m.message != nullptr; });
     return {{},
             Fit::none,
-            fmt::format("the header says {}, which is not what --message and --version say", name_and_version(*known))};
+            format_text("the header says {}, which is not what --message and --version say", name_and_version(*known))};
   }
   if (hints.abbreviated && best.fit != Fit::exact && !best.messages.empty()) {
     FoundMessage& last = best.messages.back();

@@ -4,9 +4,8 @@
 #include <algorithm>
 #include <array>
 
-#include <fmt/format.h>
-
 #include "base/support/ascii.h"
+#include "base/support/format.h"
 #include "capture/file/head.h"
 #include "capture/file/log_segment.h"
 #include "capture/file/other_files.h"
@@ -49,7 +48,7 @@ std::string unusual_xerial_versions(Bytes bytes) {
   if (version == 1 && compatible == 1) return "";
   if (version == 1 << 24 && compatible == version)
     return "the version fields are little-endian: some readers refuse them";
-  return fmt::format("version {}, compatible with {}: 1 and 1 are usual", version, compatible);
+  return format_text("version {}, compatible with {}: 1 and 1 are usual", version, compatible);
 }
 
 Recognised recognise_bytes(Bytes bytes) {
@@ -57,19 +56,19 @@ Recognised recognise_bytes(Bytes bytes) {
   if (framing_of(Codec::snappy, bytes) == Framing::xerial) {
     const std::string unusual = unusual_xerial_versions(bytes);
     return {Is::xerial,
-            fmt::format("the bytes are snappy in xerial framing{}. Decompress them with kparse xerial decode",
+            format_text("the bytes are snappy in xerial framing{}. Decompress them with kparse xerial decode",
                         unusual.empty() ? "" : " (" + unusual + ")")};
   }
   if (text(bytes).starts_with(diagnose::snappy_stream_magic))
     return {Is::other, "this is Snappy's own framing format (sNaPpY). Kafka uses xerial framing or one raw block"};
   for (const Codec codec : {Codec::gzip, Codec::lz4, Codec::zstd})
     if (framing_of(codec, bytes) != Framing::unknown)
-      return {Is::other, fmt::format("the bytes are compressed with {0}. Decompress them with {0} -d, or read a "
+      return {Is::other, format_text("the bytes are compressed with {0}. Decompress them with {0} -d, or read a "
                                      "compressed capture with kparse dump",
                                      name_of(codec))};
   if (capture::starts_capture(bytes)) return {Is::other, "the bytes are a capture. Read its file with kparse dump"};
   if (const std::string_view file = capture::other_file_advice(bytes); !file.empty())
-    return {Is::other, fmt::format("this {}", file)};
+    return {Is::other, format_text("this {}", file)};
   if (bytes.size() > 2 && bytes[0] >= 0x14 && bytes[0] <= 0x17 && bytes[1] == 3)
     return {Is::other, "the bytes look like a TLS record. To decrypt a capture, pass --keylog FILE to kparse dump"};
   if (capture::starts_log_segment(bytes))

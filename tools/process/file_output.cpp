@@ -119,7 +119,7 @@ void FileOutput::fail(const char* what, int error_number) {
   state_ = State::failed;
   reset(false);
   diagnostics_.error(path_.empty() ? "standard output" : path_,
-                     fmt::format("{}: {}", what, platform::error_text(error_number)));
+                     format_text("{}: {}", what, platform::error_text(error_number)));
 }
 
 bool FileOutput::commit() {

@@ -7,11 +7,11 @@
 #include <string_view>
 #include <utility>
 
+#include "base/support/format.h"
 #include "process/library.h"
 #include "platform/process/pager.h"
 #include "process/pending_result.h"
 #include "kparse/analysis/output.h"
-#include "analysis/render/print.h"
 
 namespace kparse::cli {
 
@@ -44,8 +44,8 @@ class FileOutput final : public Output, public PendingResult {
   }
 
   template <class... Args>
-  void print(fmt::format_string<Args...> format, Args&&... args) {
-    print_to(*this, format, std::forward<Args>(args)...);
+  void print(FormatString<Args...> format, const Args&... args) {
+    write(format_text(format, args...));
   }
 
   /// Text for a terminal goes through a pager if it is longer than the screen. Call it before the first write.

@@ -3,8 +3,7 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "process/library.h"
 #include "platform/process/terminal.h"
 #include "analysis/render/human.h"
@@ -39,8 +38,8 @@ void Progress::update(std::uint64_t done, std::uint64_t packets) {
   const auto rate = human_bytes(static_cast<std::uint64_t>(static_cast<double>(done) / seconds));
   const double share = total_ == 0 ? 0 : std::min(1.0, static_cast<double>(done) / static_cast<double>(total_));
   std::string line = total_ == 0 ? human_bytes(done)
-                                 : fmt::format("{:3.0f} %  {} of {}", share * 100, human_bytes(done), human_bytes(total_));
-  line += fmt::format(", {} packets, {}/s", human_count(packets), rate);
+                                 : format_text("{:3.0f} %  {} of {}", share * 100, human_bytes(done), human_bytes(total_));
+  line += format_text(", {} packets, {}/s", human_count(packets), rate);
   // A line that wraps cannot be overwritten.
   const std::size_t columns = platform::terminal_size(platform::standard_error).columns;
   const std::size_t room = (columns == 0 ? 80 : columns) - 1;
@@ -48,7 +47,7 @@ void Progress::update(std::uint64_t done, std::uint64_t packets) {
   if (const std::size_t taken = std::max(line.size(), longest_text) + 3; total_ > 0 && room >= taken + 10) {
     const std::size_t width = std::min<std::size_t>(30, room - taken);
     const auto filled = static_cast<std::size_t>(share * static_cast<double>(width));
-    line = fmt::format("[{}{}] {}", std::string(filled, '#'), std::string(width - filled, '.'), line);
+    line = format_text("[{}{}] {}", std::string(filled, '#'), std::string(width - filled, '.'), line);
   }
   while (line.size() > room) line.resize(line.rfind(", ") == std::string::npos ? room : line.rfind(", "));
   show("\r\x1b[K" + line);

@@ -4,8 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "kparse/convert.h"
 #include "process/words.h"
 #include "protocol/dump/record_match.h"
@@ -52,8 +51,8 @@ class TopicListParser {
     if (list_.error.empty() && list_.names.empty()) list_.error = why_empty();
     // Log lines and prompts are normal around the output of kafka-topics. Among pairs, another line is likely a typo.
     if (has_pairs_ && skipped_ > 0) {
-      list_.warning = fmt::format("skipped line {}{}: expected {}", first_skipped_,
-                                  skipped_ > 1 ? fmt::format(" and {} more", skipped_ - 1) : "", pair_form);
+      list_.warning = format_text("skipped line {}{}: expected {}", first_skipped_,
+                                  skipped_ > 1 ? format_text(" and {} more", skipped_ - 1) : "", pair_form);
     }
     return std::move(list_);
   }
@@ -78,7 +77,7 @@ class TopicListParser {
     if (!id && !has_name) return false;
     const std::string_view name = has_name ? trimmed(before.substr(name_at + name_label.size())) : "";
     if (!id) {
-      fail(fmt::format("'{}' is not a topic id, which has 22 characters. Was the line cut or wrapped?",
+      fail(format_text("'{}' is not a topic id, which has 22 characters. Was the line cut or wrapped?",
                        id_text.substr(0, 40)));
     } else if (!is_legal_topic_name(name)) {
       fail("'TopicId:' does not follow 'Topic:' and a topic name. Was the line wrapped, or split by a log message?");
@@ -105,17 +104,17 @@ class TopicListParser {
     if (id == ListedTopicId{}) return;  // Kafka's value for "no id".
     const std::string& known = list_.names.try_emplace(id, name).first->second;
     if (known != name)
-      fail(fmt::format("topic id {} is '{}' here, but '{}' on an earlier line", uuid_text(id.data()), name, known));
+      fail(format_text("topic id {} is '{}' here, but '{}' on an earlier line", uuid_text(id.data()), name, known));
   }
 
-  void fail(std::string_view why) { list_.error = fmt::format("line {}: {}", line_number_, why); }
+  void fail(std::string_view why) { list_.error = format_text("line {}: {}", line_number_, why); }
 
   [[nodiscard]] std::string why_empty() const {
     if (has_descriptions_) {
       return "describes topics without their ids. Run kafka-topics --describe from Kafka 2.8 or later, without options "
              "that list only partitions";
     }
-    return fmt::format("has no topic ids. Expected a capture, the output of kafka-topics --describe, or lines of {}",
+    return format_text("has no topic ids. Expected a capture, the output of kafka-topics --describe, or lines of {}",
                        pair_form);
   }
 

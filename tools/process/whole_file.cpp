@@ -3,8 +3,7 @@
 
 #include <cstdio>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "kparse/convert.h"
 #include "analysis/render/human.h"
 #include "platform/descriptors.h"
@@ -17,7 +16,7 @@ std::string read_whole(const std::string& path, std::string& to, std::uint64_t m
   to.clear();
   char block[65536];
   for (std::size_t n; (n = std::fread(block, 1, sizeof block, file.get())) > 0;) {
-    if (to.size() + n > most) return fmt::format("it has more than {}", human_bytes(most));
+    if (to.size() + n > most) return format_text("it has more than {}", human_bytes(most));
     to.append(block, n);
   }
   if (std::ferror(file.get())) return platform::error_text();

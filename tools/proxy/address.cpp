@@ -5,8 +5,7 @@
 #include <array>
 #include <charconv>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "base/support/url.h"
 #include "platform/addresses.h"
 #include "process/words.h"
@@ -66,7 +65,7 @@ std::optional<Address> parse_host_and_port(std::string_view text, std::uint16_t 
 }  // namespace
 
 std::string Address::text() const {
-  return contains(host, ":") ? fmt::format("[{}]:{}", host, port) : fmt::format("{}:{}", host, port);
+  return contains(host, ":") ? format_text("[{}]:{}", host, port) : format_text("{}:{}", host, port);
 }
 
 std::optional<Address> parse_broker(std::string_view text) {
@@ -85,7 +84,7 @@ std::string parse_broker_list(std::string_view text, std::vector<ListedBroker>& 
     std::string_view item = cli::take_while(text, [](char c) { return !contains(", \t\r\n\"'", {&c, 1}); });
     const std::string_view listener = take_listener(item);
     const std::optional<Address> address = parse_broker(item);
-    if (!address) return fmt::format("invalid broker '{}' (expected HOST or HOST:PORT)", item);
+    if (!address) return format_text("invalid broker '{}' (expected HOST or HOST:PORT)", item);
     brokers.push_back({std::string(listener), *address});
   }
   return brokers.empty() ? "missing the broker, such as localhost:9092" : "";
@@ -112,10 +111,10 @@ Address AddressMap::reachable(const Address& advertised) const {
 
 std::string parse_listen_address(std::string_view text, Address& address) {
   if (!(std::ranges::all_of(text, is_digit) ? parse_port(text, address.port) : split_address(text, address)))
-    return fmt::format("'{}' is not HOST:PORT, :PORT or a port from 0 to 65535", text);
+    return format_text("'{}' is not HOST:PORT, :PORT or a port from 0 to 65535", text);
   if (equal_ignoring_case(address.host, "localhost")) address.host = "127.0.0.1";
   if (is_loopback(address.host)) return "";
-  return fmt::format(
+  return format_text(
       "'{}' is not a loopback address such as 127.0.0.1 or [::1]. The proxy has no authentication or encryption of "
       "its own, so other machines could use your access to the brokers",
       address.host);

@@ -6,11 +6,11 @@
 #include <cerrno>
 #include <new>
 
-#include <fmt/format.h>
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 
+#include "base/support/format.h"
 #include "proxy/tls_stores.h"
 
 namespace kparse::proxy {
@@ -66,7 +66,7 @@ Channel::State Channel::tls_state(int result) {
       if (const long verdict = SSL_get_verify_result(tls_.get()); verdict != X509_V_OK) {
         const bool wrong_name = verdict == X509_V_ERR_HOSTNAME_MISMATCH || verdict == X509_V_ERR_IP_ADDRESS_MISMATCH;
         const bool wrong_time = verdict == X509_V_ERR_CERT_HAS_EXPIRED || verdict == X509_V_ERR_CERT_NOT_YET_VALID;
-        tls_error_ = fmt::format("its certificate cannot be verified: {}{}", X509_verify_cert_error_string(verdict),
+        tls_error_ = format_text("its certificate cannot be verified: {}{}", X509_verify_cert_error_string(verdict),
                                  wrong_name   ? "; for a forwarded port, give the broker's own name and add --map"
                                  : wrong_time ? ""
                                               : "; --ca names the certificate of its authority");

@@ -57,7 +57,7 @@ std::string Child::start(std::vector<std::string> command, const std::string& ad
   for (std::string& argument : command)
     for (std::size_t at = 0; (at = argument.find("{}", at)) != std::string::npos; at += address.size())
       argument.replace(at, 2, address);
-  struct sigaction action {};
+  struct sigaction action{};
   action.sa_sigaction = on_signal;
   action.sa_flags = SA_SIGINFO | SA_RESTART;
   ::sigaction(SIGINT, &action, nullptr);

@@ -3,7 +3,7 @@
 
 #include <utility>
 
-#include <fmt/format.h>
+#include "base/support/format.h"
 
 namespace kparse::proxy {
 namespace {
@@ -84,7 +84,7 @@ class ProxiedConnection : public std::enable_shared_from_this<ProxiedConnection>
     }
     // With TLS 1.3, a broker rejects the proxy's certificate only after the handshake.
     if (const std::string& error = end.peer.channel.tls_error(); !error.empty()) {
-      context_.note_once(fmt::format("lost a connection to the broker {}: {}", broker_name_, error));
+      context_.note_once(format_text("lost a connection to the broker {}: {}", broker_name_, error));
       relay_.mark_tls_failure(error);
     }
     last_activity_ = now;

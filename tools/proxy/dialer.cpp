@@ -5,8 +5,7 @@
 #include <memory>
 #include <utility>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "proxy/bounds.h"
 
 namespace kparse::proxy {
@@ -32,7 +31,7 @@ class Dialer : public std::enable_shared_from_this<Dialer> {
     timer_.expires_after(connect_timeout);
     timer_.async_wait([self = shared_from_this()](const asio::error_code& cancelled) {
       if (!cancelled)
-        self->fail(fmt::format("no {} within {} s", self->connected_ ? "TLS handshake" : "connection",
+        self->fail(format_text("no {} within {} s", self->connected_ ? "TLS handshake" : "connection",
                                connect_timeout.count()));
     });
     asio::error_code not_numeric;
@@ -95,7 +94,7 @@ class Dialer : public std::enable_shared_from_this<Dialer> {
   void fail(const std::string& reason) {
     const std::string mapped = target_ != broker_ ? " at " + target_.text() : "";
     DialResult result{std::nullopt, reason,
-                      fmt::format("cannot connect to the broker {}{}: {}", broker_.text(), mapped, reason)};
+                      format_text("cannot connect to the broker {}{}: {}", broker_.text(), mapped, reason)};
     if (!connected_) result.unreachable = refused_by_.value_or(Tcp::endpoint(peer_.address.address(), target_.port));
     result.refused = refused_by_.has_value();
     finish(std::move(result));

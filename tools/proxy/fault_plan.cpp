@@ -4,8 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "kparse/api_key.h"
 #include "protocol/decode/read_fields.h"
 #include "protocol/schema/defaults.h"
@@ -86,9 +85,9 @@ std::vector<std::string> FaultPlan::unused_rules() const {
   std::vector<std::string> sentences;
   for (const CountedRule& counted : rules_) {
     if (counted.applied > 0 && counted.effects == 0)
-      sentences.push_back(fmt::format("--fault '{}' never had an effect", counted.rule.text));
+      sentences.push_back(format_text("--fault '{}' never had an effect", counted.rule.text));
     if (counted.applied == 0)
-      sentences.push_back(fmt::format("--fault '{}' was never applied; it matched {} request{}", counted.rule.text,
+      sentences.push_back(format_text("--fault '{}' was never applied; it matched {} request{}", counted.rule.text,
                                       counted.matched, counted.matched == 1 ? "" : "s"));
   }
   return sentences;

@@ -5,11 +5,9 @@
 #include <charconv>
 #include <set>
 
-#include <fast_float/fast_float.h>
-
-#include <fmt/format.h>
-
 #include "base/support/ascii.h"
+#include "base/support/format.h"
+#include "base/wire/parse_double.h"
 #include "process/time_text.h"
 #include "process/words.h"
 #include "proxy/fields.h"
@@ -28,7 +26,7 @@ std::optional<T> number_of(std::string_view text) {
     return result.ec == std::errc() && result.ptr == last ? std::optional(value) : std::nullopt;
   };
   if constexpr (std::is_floating_point_v<T>)
-    return if_whole(fast_float::from_chars(text.data(), last, value));
+    return if_whole(parse_double(text.data(), last, value));
   else
     return if_whole(std::from_chars(text.data(), last, value));
 }
@@ -39,7 +37,7 @@ struct RulePart {
 
   [[nodiscard]] bool has_value() const noexcept { return contains(text, "="); }
   [[nodiscard]] Mistake expected(std::string_view what) const {
-    return RuleError{fmt::format("'{}' is not valid: {} takes {}", text, key, what)};
+    return RuleError{format_text("'{}' is not valid: {} takes {}", text, key, what)};
   }
 };
 
@@ -51,7 +49,7 @@ Mistake read_api(const RulePart& part, FaultRule& rule) {
     names.emplace_back(api.name);
   }
   if (rule.api != nullptr) return std::nullopt;
-  return RuleError{fmt::format("unknown API '{}'", part.value), std::string(part.value), std::move(names)};
+  return RuleError{format_text("unknown API '{}'", part.value), std::string(part.value), std::move(names)};
 }
 
 /// Kafka's spelling of "not_leader_or_follower" or of Java's "NotLeaderOrFollowerException".
@@ -76,11 +74,11 @@ Mistake read_error_code(const RulePart& part, FaultRule& rule) {
     std::vector<std::string> names;
     const ErrorName* found = nullptr;
     for (const ErrorName& error : errors()) {
-      if (error.name == name || contains(fmt::format(" {}", error.former_names), " " + name + "("))
+      if (error.name == name || contains(format_text(" {}", error.former_names), " " + name + "("))
         found = found != nullptr && found->name == name ? found : &error;
       names.emplace_back(error.name);
     }
-    if (found == nullptr) return RuleError{fmt::format("unknown error '{}'", part.value), name, std::move(names)};
+    if (found == nullptr) return RuleError{format_text("unknown error '{}'", part.value), name, std::move(names)};
     rule.error_code = found->code;
   }
   if (rule.error_code != 0) return std::nullopt;
@@ -89,7 +87,7 @@ Mistake read_error_code(const RulePart& part, FaultRule& rule) {
 
 Mistake read_action(const RulePart& part, FaultRule& rule) {
   if (rule.action != Action::none)
-    return RuleError{fmt::format("'{}' is a second action; only delay and throttle can join another", part.text)};
+    return RuleError{format_text("'{}' is a second action; only delay and throttle can join another", part.text)};
   if (part.key == "error" || part.key == "refuse") {
     rule.before_forwarding = part.key == "refuse";
     rule.action = rule.before_forwarding ? Action::refuse : Action::error;
@@ -153,7 +151,7 @@ Mistake read_part(const RulePart& part, FaultRule& rule) {
     return read_action(part, rule);
   if (FaultRule other; rule.api != nullptr && !read_api({part.text, "api", key}, other))
     return RuleError{"a rule has one API: give --fault once for each"};
-  return RuleError{fmt::format("unknown key '{}'", key),
+  return RuleError{format_text("unknown key '{}'", key),
                    std::string(key),
                    {"api", "topic", "partition", "client", "nth", "every", "times", "chance", "error", "refuse",
                     "delay", "cut", "blackhole", "throttle", "max-version"}};
@@ -173,12 +171,12 @@ std::string contradiction_in(const FaultRule& rule) {
   if (rule.api == nullptr) return "";
   const Message& request = *rule.api->request;
   if (rule.topic && !has_mark(request, Mark::topic) && !has_mark(request, Mark::topic_id))
-    return fmt::format("topic cannot match, because {} requests name no topic", rule.api->name);
+    return format_text("topic cannot match, because {} requests name no topic", rule.api->name);
   // A Metadata request asks for all partitions of its topics.
   if (rule.partition && !has_mark(request, Mark::partition) && rule.api->name != "Metadata")
-    return fmt::format("partition cannot match, because {} requests name no partition", rule.api->name);
+    return format_text("partition cannot match, because {} requests name no partition", rule.api->name);
   if (rule.throttle_ms && !has_mark(*rule.api->response, Mark::throttle))
-    return fmt::format("throttle cannot apply, because {} responses have no throttle time", rule.api->name);
+    return format_text("throttle cannot apply, because {} responses have no throttle time", rule.api->name);
   return "";
 }
 
@@ -198,12 +196,12 @@ std::optional<RuleError> parse_fault_rule(std::string_view text, FaultRule& rule
     if (equals != std::string_view::npos) part.value = trimmed(part.text.substr(equals + 1));
     // A client id may have any characters.
     if (key != "client" && part.value.find_first_of("=;") != std::string_view::npos)
-      return RuleError{fmt::format("'{}' has several parts: put commas between them", part.text)};
+      return RuleError{format_text("'{}' has several parts: put commas between them", part.text)};
     if (part.value.size() >= 2 && (part.value[0] == '"' || part.value[0] == '\'') && part.value.back() == part.value[0])
       part.value = part.value.substr(1, part.value.size() - 2);
     if (const Api* const api = key == "api" && find_named != nullptr ? find_named(part.value) : nullptr)
       part.value = api->name;
-    if (!keys.insert(key).second) return RuleError{fmt::format("'{}' is given twice", part.key)};
+    if (!keys.insert(key).second) return RuleError{format_text("'{}' is given twice", part.key)};
     if (Mistake mistake = read_part(part, rule)) return mistake;
   } while (cli::take_prefix(text, ","));
 

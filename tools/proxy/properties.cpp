@@ -5,8 +5,7 @@
 #include <charconv>
 #include <filesystem>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "base/wire/utf16.h"
 #include "process/words.h"
 
@@ -58,7 +57,7 @@ class TlsProperties {
     const auto found = properties_.find(key);
     if (found == properties_.end()) return "";
     if (found->second.starts_with("${") && found->second.ends_with('}'))
-      wrong = fmt::format("{} uses a config provider, which kparse cannot run; write the value itself", key);
+      wrong = format_text("{} uses a config provider, which kparse cannot run; write the value itself", key);
     return found->second;
   }
 
@@ -72,7 +71,7 @@ class TlsProperties {
       if (is_file && !std::filesystem::exists(text, ignored) && std::filesystem::exists(folder_ / text, ignored))
         text = folder_ / text;
       if (is_file && has_taken_in_a_secret(text) && !std::filesystem::exists(text, ignored))
-        wrong = fmt::format("{} {}", key, stray_backslash);
+        wrong = format_text("{} {}", key, stray_backslash);
       source = {.setting = std::string(key), .password = value(password_key)};
       (is_file ? source.file : source.text) = std::move(text);
     }

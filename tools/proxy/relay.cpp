@@ -4,8 +4,7 @@
 #include <limits>
 #include <utility>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "base/support/proxy_comments.h"
 #include "protocol/decode/read_fields.h"
 #include "proxy/redact.h"
@@ -42,7 +41,7 @@ Relay::~Relay() {
 void Relay::abandon_pending() {
   for (const Pending& pending : std::exchange(pending_, {})) {
     const bool withheld = pending.replacement != nullptr && pending.replacement->before_forwarding;
-    const std::string effect = fmt::format("{}, and the connection ended {}", withheld ? "not forwarded" : "forwarded",
+    const std::string effect = format_text("{}, and the connection ended {}", withheld ? "not forwarded" : "forwarded",
                                            pending.due ? "during the delay" : "before the response was due");
     std::string comment;
     for (const FaultRule* rule : pending.faults) mark_fault(pending, *rule, effect, comment);
@@ -65,7 +64,7 @@ void Relay::end(Side from, bool reset, Clock::time_point now) {
 }
 
 void Relay::mark_tls_failure(std::string_view reason) {
-  recorded_.send(Side::broker, {}, fmt::format("{}{}", model::proxy_comment::tls_failed, reason));
+  recorded_.send(Side::broker, {}, format_text("{}{}", model::proxy_comment::tls_failed, reason));
 }
 
 void Relay::advance(Clock::time_point now) {
@@ -121,7 +120,7 @@ void Relay::pass_foreign_protocol(Side from) {
                                               "it. Configure the client for plaintext, and give the proxy --tls"
                                             : "a broker responded with TLS; add --tls");
   } else {
-    context_.note_once(fmt::format("a {} sent {}; the rest of that connection is forwarded unchanged",
+    context_.note_once(format_text("a {} sent {}; the rest of that connection is forwarded unchanged",
                                    from == Side::client ? "client" : "broker",
                                    protocol.empty() ? "bytes that are not a Kafka message" : protocol));
   }
@@ -137,20 +136,20 @@ void Relay::mark_encryption(std::string& comment) const {
 }
 
 std::string Relay::name_of(const Pending& pending) {
-  return fmt::format("{} v{}", pending.api != nullptr ? pending.api->name : "unknown API", pending.version);
+  return format_text("{} v{}", pending.api != nullptr ? pending.api->name : "unknown API", pending.version);
 }
 
 void Relay::mark_fault(const Pending& pending, const FaultRule& rule, std::string_view effect, std::string& comment) {
-  const std::string line = fmt::format("fault: {}: {}, correlation id {} from {}: {}", rule.text, name_of(pending),
+  const std::string line = format_text("fault: {}: {}, correlation id {} from {}: {}", rule.text, name_of(pending),
                                        pending.correlation_id, recorded_.client().text(), effect);
   // Every connection asks for the versions. The recording still has a comment for each.
   if (rule.action == FaultRule::Action::max_version)
-    context_.note_once(fmt::format("fault: {}: {}", rule.text, effect));
+    context_.note_once(format_text("fault: {}: {}", rule.text, effect));
   else
     context_.recording.sink.note(line);
   const bool overtaken = effect.starts_with("forwarded") && effect.ends_with("before the response was due");
   if (!effect.starts_with("no ") && !overtaken) context_.plan.count_effect(rule);
-  comment += fmt::format("{}kparse {}", comment.empty() ? "" : "\n", line);
+  comment += format_text("{}kparse {}", comment.empty() ? "" : "\n", line);
 }
 
 }  // namespace kparse::proxy

@@ -2,8 +2,7 @@
 // The way from the client to the broker. Bytes are forwarded as they come, unless a fault rule may withhold a request.
 #include <algorithm>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "base/support/proxy_comments.h"
 #include "kparse/api_key.h"
 #include "protocol/decode/read_fields.h"
@@ -92,7 +91,7 @@ bool Relay::take_request() {
   constexpr std::size_t examined_start = std::size_t{128} << 10;
   if (bytes.size() < (too_large ? examined_start : size) && !requests_.ended) return false;
   if (too_large)
-    context_.note_once(fmt::format("requests over {} MiB are forwarded without faults", max_message_bytes >> 20));
+    context_.note_once(format_text("requests over {} MiB are forwarded without faults", max_message_bytes >> 20));
   const auto count = static_cast<std::size_t>(std::min<std::uint64_t>(size, bytes.size()));
   handle_request(bytes.first(count), count == size);
   requests_.passing = size - count;

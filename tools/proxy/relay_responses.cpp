@@ -2,8 +2,7 @@
 // The way from the broker to the client. A response is held until it is complete only if it may have to be changed.
 #include <algorithm>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "kparse/api_key.h"
 #include "proxy/patch.h"
 #include "proxy/redact.h"
@@ -14,7 +13,7 @@ namespace kparse::proxy {
 namespace {
 
 std::string error_text(std::int16_t code) {
-  return error_name(code).empty() ? fmt::format("error {}", code) : std::string(error_name(code));
+  return error_name(code).empty() ? format_text("error {}", code) : std::string(error_name(code));
 }
 
 bool may_hold_addresses(const Message& response, int version) {
@@ -29,7 +28,7 @@ void cap_versions_to_schema(const ResponsePatch& patch, RelayContext& context) {
     const std::int16_t newest = api.response->versions.hi;
     if (has_mark(*api.response, Mark::host) && patch.cap_version(api.key, newest))
       context.note_once(
-          fmt::format("clients are offered {} only up to v{}, the newest that kparse can rewrite", api.name, newest));
+          format_text("clients are offered {} only up to v{}, the newest that kparse can rewrite", api.name, newest));
   }
 }
 
@@ -41,7 +40,7 @@ std::string patch_response(const FaultRule& rule, const ResponsePatch& patch, co
   if (rule.action != FaultRule::Action::max_version) return "";
   const std::optional<Versions> former = patch.cap_version(rule.api->key, rule.max_version);
   if (!former) return "";
-  return fmt::format("{} is offered up to v{}; the broker supports v{} to v{}", rule.api->name, rule.max_version,
+  return format_text("{} is offered up to v{}; the broker supports v{} to v{}", rule.api->name, rule.max_version,
                      former->lo, former->hi);
 }
 
@@ -113,9 +112,13 @@ bool Relay::take_response(Clock::time_point now) {
   };
   if (bytes.size() < std::min<std::uint64_t>(size, 8)) return responses_.ended && pass(broker_authenticates_);
 
-  const auto request = size < 8 ? pending_.end() : std::ranges::find_if(pending_, [&](const Pending& pending) {
-    return !pending.is_local && pending.correlation_id == load_be<std::int32_t>(&bytes[4]);
-  });
+  const auto request =
+      size < 8 ? pending_.end()
+               : std::ranges::find_if(
+                     pending_,
+                     [&](const Pending& pending) {
+                       return !pending.is_local && pending.correlation_id == load_be<std::int32_t>(&bytes[4]);
+                     });
   if (request == pending_.end()) {
     if (!broker_authenticates_ || too_large) return pass(broker_authenticates_);
     if (bytes.size() < size) return responses_.ended && pass(true);
@@ -148,7 +151,7 @@ bool Relay::take_response(Clock::time_point now) {
                         (message != nullptr &&
                          (message->api_key == api_key::api_versions || may_hold_addresses(*message, pending.version)));
   if (examined && too_large)
-    context_.note_once(fmt::format("{} responses over {} MiB are forwarded without faults or rewritten addresses",
+    context_.note_once(format_text("{} responses over {} MiB are forwarded without faults or rewritten addresses",
                                    name_of(pending), max_message_bytes >> 20));
   if (!examined || too_large || (bytes.size() < size && responses_.ended)) {
     pending_.pop_front();
@@ -166,12 +169,12 @@ void Relay::respond(MutableBytes frame) {
   std::string comment;
   for (const FaultRule* rule : pending.faults)
     if (rule->delay)
-      mark_fault(pending, *rule, fmt::format("delayed by {} ms", *rule->delay / std::chrono::milliseconds(1)), comment);
+      mark_fault(pending, *rule, format_text("delayed by {} ms", *rule->delay / std::chrono::milliseconds(1)), comment);
 
   if (const FaultRule* const rule = pending.replacement; rule != nullptr && rule->action != FaultRule::Action::refuse) {
     const bool cuts = rule->action == FaultRule::Action::cut;
     mark_fault(pending, *rule,
-               fmt::format("{}, and the connection {}", rule->before_forwarding ? "not forwarded" : "forwarded",
+               format_text("{}, and the connection {}", rule->before_forwarding ? "not forwarded" : "forwarded",
                            cuts ? "cut" : "black-holed"),
                comment);
     cuts ? recorded_.close(Side::broker, comment) : recorded_.send(Side::broker, {}, comment);
@@ -222,7 +225,7 @@ void Relay::apply_faults(const Pending& pending, MutableBytes body, std::string&
     if (rule->throttle_ms)
       mark_fault(pending, *rule,
                  patch && patch->set_throttle_time(*rule->throttle_ms)
-                     ? fmt::format("throttle time set to {} ms", *rule->throttle_ms)
+                     ? format_text("throttle time set to {} ms", *rule->throttle_ms)
                      : "no throttle time was set, because the response has none",
                  comment);
   }
@@ -239,7 +242,7 @@ void Relay::deliver(const Pending& pending, MutableBytes frame, std::size_t body
       case AddressRewriter::Result::done:
         break;
       case AddressRewriter::Result::undecodable:
-        context_.note_once(fmt::format(
+        context_.note_once(format_text(
             "a {} response cannot be decoded and was forwarded unchanged; its addresses may lead the client past the "
             "proxy",
             name_of(pending)));

@@ -8,8 +8,7 @@
 #include <map>
 #include <utility>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "capture/net/segment_writer.h"
 #include "proxy/connection.h"
 #include "proxy/dialer.h"
@@ -50,7 +49,7 @@ class AsioServer final : public Server {
   std::vector<std::string> open(const std::atomic<bool>& stop) override {
     if (std::string wrong = tls_.load(options_.tls); !wrong.empty()) return {std::move(wrong)};
     if (const asio::error_code error = listen(options_.listen, options_.brokers))
-      return {fmt::format("cannot listen on {}: {}; choose another port with --listen, or 0 for any free one",
+      return {format_text("cannot listen on {}: {}; choose another port with --listen, or 0 for any free one",
                           options_.listen.text(), error.message())};
     for (const Address& broker : options_.brokers)
       dial(*io_, tls_, own_addresses_, broker, options_.map, [this, broker](DialResult result) {
@@ -125,7 +124,7 @@ class AsioServer final : public Server {
   std::optional<Address> route(const Address& broker) {
     if (const auto known = routes_.find(broker); known != routes_.end()) return known->second;
     Address address{options_.listen.host, 0};
-    std::string problem = fmt::format("the limit of {} broker addresses is reached", max_advertised_brokers);
+    std::string problem = format_text("the limit of {} broker addresses is reached", max_advertised_brokers);
     if (routes_.size() < max_advertised_brokers) {
       const asio::error_code error = listen(address, {broker});
       if (!error) {
@@ -134,7 +133,7 @@ class AsioServer final : public Server {
       }
       problem = error.message();
     }
-    note_once(fmt::format("cannot open a listener for the broker {}, so connections that learn of it are closed: {}",
+    note_once(format_text("cannot open a listener for the broker {}, so connections that learn of it are closed: {}",
                           broker.text(), problem));
     return std::nullopt;
   }
@@ -149,9 +148,9 @@ class AsioServer final : public Server {
     const auto user = owner_of_socket(recorded_address(client.address), recorded_address(listener.address));
     if (user == ::geteuid()) return true;
     note_once(
-        fmt::format("refused a connection {}: the proxy holds a TLS client certificate, and so serves only its own "
+        format_text("refused a connection {}: the proxy holds a TLS client certificate, and so serves only its own "
                     "user. To serve everyone on this machine, add --allow-other-users",
-                    user ? fmt::format("from the user with id {}", *user) : "whose user is unknown"));
+                    user ? format_text("from the user with id {}", *user) : "whose user is unknown"));
     return false;
   }
 
@@ -171,7 +170,7 @@ class AsioServer final : public Server {
       if (!listener.refuses) accept(listener);
       if (connections() >= max_connections)
         return note_once(
-            fmt::format("new connections are closed while {} are open, which is the limit", max_connections));
+            format_text("new connections are closed while {} are open, which is the limit", max_connections));
       if (!admits(client->peer, listener)) return;
       client->slot = slot_;
       client->first_choice = listener.first_choice;
@@ -215,14 +214,14 @@ class AsioServer final : public Server {
     context_.value().note_once(
         result.error +
         (wrongly_advertised
-             ? fmt::format(". The cluster advertises that address; if another one reaches the broker, add --map {}={}",
+             ? format_text(". The cluster advertises that address; if another one reaches the broker, add --map {}={}",
                            broker.text(), suggested_address())
              : ""));
     if (!wrongly_advertised && !result.refused) return;
     RecordedConnection(context_.value().recording, recorded_address(client.peer.address),
                        recorded_address(result.unreachable.value_or(Tcp::endpoint())))
         .fail(result.refused, wrongly_advertised
-                                  ? fmt::format("kparse proxy: unreachable broker {}: {}", broker.text(), result.reason)
+                                  ? format_text("kparse proxy: unreachable broker {}: {}", broker.text(), result.reason)
                                   : "");
   }
 
@@ -259,7 +258,7 @@ class AsioServer final : public Server {
              asio::error_code error = reserve_port(listener);
              if (!error) listener.acceptor.listen(Tcp::acceptor::max_listen_connections, error);
              if (error) {
-               note_once(fmt::format("cannot listen on port {} again: {}", listener.address.port(), error.message()));
+               note_once(format_text("cannot listen on port {} again: {}", listener.address.port(), error.message()));
                return probe(listener);
              }
              listener.refuses = false;

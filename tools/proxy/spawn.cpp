@@ -10,8 +10,7 @@
 #include <cstring>
 #include <string_view>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "base/support/url.h"
 #include "platform/process/posix/environ.h"
 
@@ -84,7 +83,7 @@ Spawned spawn(std::vector<std::string> command, const std::string& address, cons
   posix_spawn_file_actions_destroy(&actions);
   if (error == 0) return {pid, "", 0};
   return {0,
-          fmt::format("cannot run '{}': {}", url::shown_argument(command[0]),
+          format_text("cannot run '{}': {}", url::shown_argument(command[0]),
                       error == ENOENT ? "command not found" : std::strerror(error)),
           error == ENOENT ? 127 : 126};
 }

@@ -9,10 +9,10 @@
 
 #include <utf8/unchecked.h>
 
-#include <fmt/format.h>
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 
+#include "base/support/format.h"
 #include "process/key_files.h"
 #include "process/words.h"
 #include "proxy/java_store.h"
@@ -34,7 +34,7 @@ std::string with_pem_lines(std::string_view text) {
   while (!text.empty()) {
     if (text.starts_with(dashes)) {
       const std::size_t size = std::min(text.find(dashes, dashes.size()), text.size() - dashes.size()) + dashes.size();
-      pem += fmt::format("{}{}\n", std::exchange(column, 0) > 0 ? "\n" : "", text.substr(0, size));
+      pem += format_text("{}{}\n", std::exchange(column, 0) > 0 ? "\n" : "", text.substr(0, size));
       text.remove_prefix(size);
       continue;
     }
@@ -88,7 +88,7 @@ std::string read_content(const TlsSource& source, const std::string* key_passwor
   std::ifstream file(source.file, std::ios::binary);
   std::string bytes(largest, '\0');
   bytes.resize(static_cast<std::size_t>(file.read(bytes.data(), largest).gcount()));
-  if (!file.eof()) return fmt::format("cannot be read: {}", file ? "it is too large" : std::strerror(errno));
+  if (!file.eof()) return format_text("cannot be read: {}", file ? "it is too large" : std::strerror(errno));
   if (bytes.empty()) return "the file is empty";
   if (cli::is_java_store(bytes) || cli::is_pkcs12(bytes)) {
     const bool wants_key = key_password != nullptr;
@@ -162,7 +162,7 @@ std::string load_tls_stores(const TlsOptions& options, SSL_CTX* context) {
     used = SSL_CTX_add1_chain_cert(context, own.certificates[i].get()) == 1;
   if (!used) return name_of(options.certificate) + ": cannot be used: " + take_openssl_error();
   if (SSL_CTX_use_PrivateKey(context, key) == 1 && SSL_CTX_check_private_key(context) == 1) return "";
-  return fmt::format("{}: cannot be used as the key of {}: {}", name_of(has_key ? options.key : options.certificate),
+  return format_text("{}: cannot be used as the key of {}: {}", name_of(has_key ? options.key : options.certificate),
                      name_of(options.certificate), take_openssl_error());
 }
 

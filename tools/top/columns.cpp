@@ -4,32 +4,31 @@
 #include <algorithm>
 #include <cmath>
 
-#include <fmt/format.h>
-
 #include "analysis/render/human.h"
-#include "analysis/render/sort_rows.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "kparse/schema.h"
 
 namespace kparse::top {
 namespace {
 
-template <std::uint64_t Counts::*count>
+template <std::uint64_t Counts::* count>
 std::string rate_cell(const Sample& sample, const Row& row) {
   return rate_text(sample.rate(row.counts.*count));
 }
 
-template <std::uint64_t Counts::*count>
+template <std::uint64_t Counts::* count>
 std::string byte_rate_cell(const Sample& sample, const Row& row) {
   return byte_rate_text(sample.rate(row.counts.*count));
 }
 
-template <std::optional<std::int64_t> Row::*latency>
+template <std::optional<std::int64_t> Row::* latency>
 std::string latency_cell(const Sample& /*sample*/, const Row& row) {
   const std::optional<std::int64_t>& ns = row.*latency;
   return ns ? human_interval(*ns) : "–";
 }
 
-template <std::optional<std::int64_t> Row::*number>
+template <std::optional<std::int64_t> Row::* number>
 std::string number_cell(const Sample& /*sample*/, const Row& row) {
   const std::optional<std::int64_t>& value = row.*number;
   return value ? human_count(static_cast<std::uint64_t>(*value)) : "–";
@@ -101,7 +100,7 @@ std::vector<const Row*> arrange(const Sample& sample, const Arrangement& how, bo
   std::vector<const Row*> rows;
   for (const Row& row : sample.tables[place(how.by)])
     if (with_idle || row.active || row.members > 0 || row.lag > 0) rows.push_back(&row);
-  std::ranges::sort(rows, [&how](const Row* a, const Row* b) {
+  sort_rows(rows, [&how](const Row* a, const Row* b) {
     if (a->key.traffic != b->key.traffic) return a->key.traffic < b->key.traffic;
     if (how.reverse) std::swap(a, b);
     const std::int64_t first = sort_value(*a, how.sort), second = sort_value(*b, how.sort);
@@ -113,13 +112,13 @@ std::vector<const Row*> arrange(const Sample& sample, const Arrangement& how, bo
 std::string rate_text(double rate) {
   if (rate == 0) return "0";
   if (rate < 0.05) return "<0.1";
-  if (rate < 9.95) return fmt::format("{:.1f}", rate);
-  if (rate < 999.5) return fmt::format("{:.0f}", rate);
+  if (rate < 9.95) return format_text("{:.1f}", rate);
+  if (rate < 999.5) return format_text("{:.0f}", rate);
   constexpr std::string_view prefixes = "kMGT";
   std::size_t prefix = 0;
   for (rate /= 1000; rate >= 999.5 && prefix + 1 < prefixes.size(); rate /= 1000) ++prefix;
   const int decimals = rate < 9.995 ? 2 : (rate < 99.95 ? 1 : 0);
-  return fmt::format("{:.{}f}{}", rate, decimals, prefixes[prefix]);
+  return format_text("{:.{}f}{}", rate, decimals, prefixes[prefix]);
 }
 
 std::string byte_rate_text(double rate) {
@@ -129,7 +128,7 @@ std::string byte_rate_text(double rate) {
 std::string error_text(std::int16_t code) {
   if (code == 0) return "";
   const std::string_view name = error_name(code);
-  return name.empty() ? fmt::format("error {}", code) : std::string(name);
+  return name.empty() ? format_text("error {}", code) : std::string(name);
 }
 
 }  // namespace kparse::top

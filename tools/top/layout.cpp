@@ -4,10 +4,9 @@
 #include <algorithm>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "analysis/render/human.h"
 #include "analysis/render/reflow.h"
+#include "base/support/format.h"
 
 namespace kparse::top {
 namespace {
@@ -29,11 +28,11 @@ std::string row_name(const Row& row, By by) {
   const std::string& name = row.with_cluster.empty() ? row.key.name : row.with_cluster;
   if (row.key.kind == RowKey::Kind::topic_id) return "id " + name;
   if (row.inferred) return printable(name) + " (inferred)";
-  return printable(name) + (row.broker_id ? fmt::format(" #{}", *row.broker_id) : "");
+  return printable(name) + (row.broker_id ? format_text(" #{}", *row.broker_id) : "");
 }
 
 std::string row_suffix(const Row& row) {
-  return row.key.traffic == Traffic::application ? "" : fmt::format(" ({})", traffic_names[place(row.key.traffic)]);
+  return row.key.traffic == Traffic::application ? "" : format_text(" ({})", traffic_names[place(row.key.traffic)]);
 }
 
 /// A long name is cut in front of its suffix, so that replication never looks like an application.
@@ -91,11 +90,11 @@ std::string cut_to(std::string_view text, std::size_t width) {
     if (used >= width) break;
     end = next;
   }
-  return fmt::format("{}…{}", text.substr(0, end), painted ? "\x1b[0m" : "");
+  return format_text("{}…{}", text.substr(0, end), painted ? "\x1b[0m" : "");
 }
 
 std::string Layout::heading() const {
-  return fmt::format("{} UTC  last {}  {}", paint_(Style::bold, human_time(sample_.time_ns)),
+  return format_text("{} UTC  last {}  {}", paint_(Style::bold, human_time(sample_.time_ns)),
                      human_duration(sample_.span_ns), plural(sample_.connections, "connection"));
 }
 
@@ -114,7 +113,7 @@ void Layout::add_items(Lines& lines, std::string_view label, const std::vector<s
 Lines Layout::totals() const {
   constexpr std::array<std::string_view, traffic_names.size()> labels = {"Applications", "Replication", "Controllers"};
   const auto flow = [this](std::string_view verb, std::uint64_t bytes, std::uint64_t records) {
-    return fmt::format("{} {}/s, {} rec/s", verb, byte_rate_text(sample_.rate(bytes)),
+    return format_text("{} {}/s, {} rec/s", verb, byte_rate_text(sample_.rate(bytes)),
                        rate_text(sample_.rate(records)));
   };
   Lines lines;
@@ -130,7 +129,7 @@ Lines Layout::totals() const {
     if (application || counts.fetched_bytes > 0)
       items.push_back(flow("fetched", counts.fetched_bytes, counts.fetched_records));
     if (application && total.p50_ns && total.p99_ns)
-      items.push_back(fmt::format("p50 {}, p99 {}", human_interval(*total.p50_ns), human_interval(*total.p99_ns)));
+      items.push_back(format_text("p50 {}, p99 {}", human_interval(*total.p50_ns), human_interval(*total.p99_ns)));
     add_items(lines, labels[place(total.key.traffic)], items);
   }
   return lines;
@@ -152,7 +151,7 @@ Lines Layout::wrap_entries(const Lines& entries, std::size_t limit) const {
     }
   }
   if (shown < entries.size() && lines.size() < limit)
-    lines.push_back(fmt::format("{}and {} more", blanks(label_width), entries.size() - shown));
+    lines.push_back(format_text("{}and {} more", blanks(label_width), entries.size() - shown));
   return lines;
 }
 
@@ -170,8 +169,8 @@ Lines Layout::incidents(std::size_t limit) const {
     const auto clock = [](std::int64_t ns) { return human_time(ns).substr(11, 8); };
     const std::string period = incident.ongoing
                                    ? "since " + clock(incident.start_ns)
-                                   : fmt::format("{}–{}", clock(incident.start_ns), clock(incident.end_ns));
-    entries.push_back(fmt::format("{}{}{} {}: {}", paint_(incident.ongoing ? Style::red : Style::yellow, label),
+                                   : format_text("{}–{}", clock(incident.start_ns), clock(incident.end_ns));
+    entries.push_back(format_text("{}{}{} {}: {}", paint_(incident.ongoing ? Style::red : Style::yellow, label),
                                   padding_for(label, label_width), paint_(Style::bold, incident.cause), period,
                                   printable(incident.summary)));
   }
@@ -182,7 +181,7 @@ Lines Layout::incidents(std::size_t limit) const {
 Lines Layout::table(const Arrangement& how, std::span<const Row* const> rows) const {
   const auto title = [&how](std::string_view text, std::optional<Sort> sort) {
     const bool rising = (how.sort == Sort::name) != how.reverse;
-    return fmt::format("{}{}", text, sort != how.sort ? "" : (rising ? "↑" : "↓"));
+    return format_text("{}{}", text, sort != how.sort ? "" : (rising ? "↑" : "↓"));
   };
   constexpr std::string_view error_title = "last error";
   const std::string name_title = title(by_names[place(how.by)], Sort::name);

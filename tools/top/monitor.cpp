@@ -5,8 +5,6 @@
 #include <set>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "analysis/common/merge_limits.h"
 #include "analysis/common/model.h"
 #include "analysis/common/phrases.h"
@@ -19,6 +17,7 @@
 #include "analysis/render/human.h"
 #include "analysis/report/closed_clients.h"
 #include "analysis/report/report_observer.h"
+#include "base/support/format.h"
 #include "capture/tcp/waits.h"
 #include "kparse/convert.h"
 #include "model/cluster/brokers.h"
@@ -173,7 +172,7 @@ void Monitor::add_limits(const std::vector<TableLimit>& limits, Sample& sample) 
     left_out_[limit.name] = limit.left_out;
     if (limit.left_out == 0 || limit.left_out == left_out_at_renewal_[limit.name]) continue;
     sample.not_seen.push_back({"tableFull", limit.left_out,
-                               fmt::format("incidents or lag beyond {} {}{}", human_count(limit.limit), limit.name,
+                               format_text("incidents or lag beyond {} {}{}", human_count(limit.limit), limit.name,
                                            follows_budget(limit) ? " (raise --memory-budget)" : "")});
   }
 }
@@ -237,7 +236,7 @@ Sample Monitor::sample_again(std::int64_t time_ns) {
   if (renewals_ > 0) {
     sample.not_seen.push_back(
         {"renewed", renewals_,
-         fmt::format("incidents and lag from before {}, which were dropped to make room", human_time(renewed_ns_))});
+         format_text("incidents and lag from before {}, which were dropped to make room", human_time(renewed_ns_))});
   }
   return sample;
 }

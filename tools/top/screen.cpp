@@ -4,9 +4,8 @@
 #include <algorithm>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "analysis/render/human.h"
+#include "base/support/format.h"
 #include "platform/process/terminal.h"
 
 namespace kparse::top {
@@ -140,8 +139,8 @@ void Screen::press(std::string_view key) {
 std::string Screen::state() const {
   if (paused_) return paint_(Style::yellow, "paused");
   if (ended_) return paint_(Style::yellow, "end of input");
-  if (starved_seconds_ > 0) return paint_(Style::yellow, fmt::format("no input for {} s", starved_seconds_));
-  if (delay_seconds_ > 0) return paint_(Style::yellow, fmt::format("{} s behind", delay_seconds_));
+  if (starved_seconds_ > 0) return paint_(Style::yellow, format_text("no input for {} s", starved_seconds_));
+  if (delay_seconds_ > 0) return paint_(Style::yellow, format_text("{} s behind", delay_seconds_));
   return options_.state;
 }
 
@@ -164,7 +163,7 @@ Lines Screen::body(std::size_t width, std::size_t height) {
     first_row_ = std::min(first_row_, rows.size() - std::min(rows.size(), page_rows_));
     const auto page = rows.subspan(first_row_, std::min(page_rows_, rows.size() - first_row_));
     if (page.size() < rows.size())
-      position_ = fmt::format("{}–{} of {}  ", first_row_ + 1, first_row_ + page.size(), rows.size());
+      position_ = format_text("{}–{} of {}  ", first_row_ + 1, first_row_ + page.size(), rows.size());
     return page;
   };
   const std::vector<const Row*> rows = arrange(*shown_, how, true);
@@ -183,7 +182,7 @@ void Screen::draw() {
   for (std::size_t row = 0; row < lines.size(); ++row) {
     const std::string line = cut_to(lines[row], size.columns);
     // In the last column, erasing the rest of the line would erase that column too.
-    frame += fmt::format("\x1b[{};1H{}{}", row + 1, line, width_of(line) < size.columns ? "\x1b[K" : "");
+    frame += format_text("\x1b[{};1H{}{}", row + 1, line, width_of(line) < size.columns ? "\x1b[K" : "");
   }
   platform::write(platform::standard_output, frame);
   outdated_ = false;

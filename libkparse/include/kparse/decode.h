@@ -95,7 +95,8 @@ struct Layout {
 /// and each AltLayout. Not thread-safe: one per thread. A reference stays valid as long as the set.
 class ProgramSet {
  public:
-  explicit ProgramSet(Interest i) : interest_(std::move(i)) {}
+  explicit ProgramSet(Interest i);
+  ~ProgramSet();
   ProgramSet(const ProgramSet&) = delete;
   ProgramSet& operator=(const ProgramSet&) = delete;
 

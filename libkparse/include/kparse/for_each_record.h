@@ -120,11 +120,11 @@ namespace detail {
 
 struct AnyBytes {
   template <class Byte>
-  requires(sizeof(Byte) == 1) AnyBytes(const Byte* data, std::size_t size)
-  noexcept : bytes(reinterpret_cast<const std::uint8_t*>(data), size) {}
+    requires(sizeof(Byte) == 1)
+  AnyBytes(const Byte* data, std::size_t size) noexcept : bytes(reinterpret_cast<const std::uint8_t*>(data), size) {}
   template <class Container>
-  requires(sizeof(*std::data(std::declval<const Container&>())) == 1) AnyBytes(const Container& container)
-  noexcept : AnyBytes(std::data(container), std::size(container)) {}
+    requires(sizeof(*std::data(std::declval<const Container&>())) == 1)
+  AnyBytes(const Container& container) noexcept : AnyBytes(std::data(container), std::size(container)) {}
 
   Bytes bytes;
 };

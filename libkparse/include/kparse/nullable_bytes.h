@@ -40,14 +40,13 @@ struct NullableBytes : Bytes {
   constexpr NullableBytes(NullBytes /*null*/) noexcept {}
   constexpr NullableBytes(Bytes view) noexcept : Bytes(view) {}
   template <class First, class SizeOrEnd>
-  requires std::constructible_from<Bytes, First, SizeOrEnd>
+    requires std::constructible_from<Bytes, First, SizeOrEnd>
   constexpr NullableBytes(First first, SizeOrEnd size_or_end) noexcept : Bytes(first, size_or_end) {}
   NullableBytes(const char* chars) noexcept : Bytes(chars != nullptr ? non_null_bytes(chars) : Bytes()) {}
 
   template <class Range>
-  requires(!std::derived_from<Range, Bytes> && requires(const Range& range) { non_null_bytes(range), range.size(); })
-      NullableBytes(const Range& range)
-  noexcept : Bytes(non_null_bytes(range)) {}
+    requires(!std::derived_from<Range, Bytes> && requires(const Range& range) { non_null_bytes(range), range.size(); })
+  NullableBytes(const Range& range) noexcept : Bytes(non_null_bytes(range)) {}
   template <std::size_t length>
   constexpr NullableBytes(const std::uint8_t (&array)[length]) noexcept : Bytes(array) {}
   // NOLINTEND(*-explicit-*)

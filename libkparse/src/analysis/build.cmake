@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: MIT
-# kparse::analysis runs analyzers over captures, and renders their results. Abseil, fmt, RapidJSON, utf8proc and zlib are
+# kparse::analysis runs analyzers over captures, and renders their results. Abseil, RapidJSON, utf8proc and zlib are
 # private: no public header includes them.
-find_package(fmt REQUIRED GLOBAL)
 find_package(RapidJSON REQUIRED)
 pkg_check_modules(UTF8PROC REQUIRED IMPORTED_TARGET GLOBAL libutf8proc)
 kparse_link_archives(PkgConfig::UTF8PROC)
@@ -18,19 +17,17 @@ if(KPARSE_STATIC AND KPARSE_HAS_LIBPCAP)
   target_link_libraries(kparse_analysis PRIVATE pcap dbus-1)  # Debian's libpcap uses D-Bus
 endif()
 
-include(package/fmt/fmt.cmake)
-
 # What it takes to include the private headers.
 add_library(kparse_analysis_headers INTERFACE)
 target_include_directories(kparse_analysis_headers SYSTEM INTERFACE ${RAPIDJSON_INCLUDE_DIRS} ${RapidJSON_INCLUDE_DIRS})
-target_link_libraries(kparse_analysis_headers INTERFACE kparse kparse_private absl::flat_hash_map kparse_fmt)
+target_link_libraries(kparse_analysis_headers INTERFACE kparse kparse_private absl::flat_hash_map)
 
 # For the command and the tests: the library with its private headers.
 add_library(kparse_analysis_private INTERFACE)
 target_link_libraries(kparse_analysis_private INTERFACE kparse_analysis kparse_analysis_headers)
 
 # What runs once for each analysis or result is a unit of its own, which tools/cmake/build_time.cmake optimises less.
-set(run_once findings/* html/* overview/* report/section_* report/limits report/missing_records report/nodes
+set(run_once common/summary findings/* html/* overview/* report/section_* report/limits report/missing_records report/nodes
   report/report report/text_parts report/headers/header_use* report/headers/section_* run/analyzers run/full_report
   run/pipeline run/readers_text run/render run/rows saved/analyze_part saved/merge_parts saved/part_file saved/part_sets
   saved/replay)
@@ -49,15 +46,11 @@ endfunction()
 
 # Each folder is compiled as one unit, so that calls within it can be inlined.
 file(GLOB folders CONFIGURE_DEPENDS LIST_DIRECTORIES true ${CMAKE_CURRENT_LIST_DIR}/*)
-list(FILTER folders EXCLUDE REGEX "/([^/]*\\.[^/]*|findings|html|incidents|overview)$")
+list(FILTER folders EXCLUDE REGEX "/([^/]*\\.[^/]*|findings|html|overview)$")
 foreach(folder ${folders})
   cmake_path(GET folder FILENAME name)
   kparse_analysis_unit(${name} ${folder}/*.cpp ${folder}/*/*.cpp)
 endforeach()
-kparse_analysis_unit(incidents src/analysis/incidents/*.cpp)
-# The folders of the kinds are small, so they share a few units.
-kparse_analysis_unit(kinds src/analysis/incidents/*/*.cpp)
-set_target_properties(kparse_analysis_kinds PROPERTIES UNITY_BUILD_BATCH_SIZE 18)
 kparse_analysis_unit(once ${run_once})
 
 target_link_libraries(kparse_analysis_saved PRIVATE PkgConfig::ZSTD)

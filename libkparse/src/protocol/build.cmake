@@ -12,9 +12,8 @@ endif()
 get_target_property(sources kparse_compress SOURCES)
 list(FILTER sources EXCLUDE REGEX "/${unused_gzip}\\.cpp$")
 set_target_properties(kparse_compress PROPERTIES SOURCES "${sources}")
-# zlib's crc32() and compress(), and the decoder's Layout, have namesakes in the other files of these folders.
-set_source_files_properties(src/protocol/compress/gzip_zlib.cpp src/protocol/headers/for_each_record.cpp
-  PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+# zlib's crc32() and compress() have namesakes in the other files of its folder.
+set_source_files_properties(src/protocol/compress/gzip_zlib.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 # kschema compiles the .k files to tables. It runs on the machine that builds.
 set(gen ${CMAKE_CURRENT_SOURCE_DIR}/gen)
@@ -86,6 +85,7 @@ configure_file(package/version.h.in ${generated}/include/kparse/version.h @ONLY)
 target_sources(kparse_schema PRIVATE ${generated}/schema_tables.cpp)
 target_sources(kparse_info PRIVATE ${generated}/info_tables.cpp)
 # The table of fields is one long constant; optimising it costs time and gains nothing.
-set_source_files_properties(${generated}/schema_tables.cpp PROPERTIES COMPILE_OPTIONS "-O0;-U_FORTIFY_SOURCE")
+set_source_files_properties(${generated}/schema_tables.cpp PROPERTIES
+  COMPILE_OPTIONS "-O0;-U_FORTIFY_SOURCE" SKIP_PRECOMPILE_HEADERS ON)
 install(FILES ${generated}/include/kparse/node.h ${generated}/include/kparse/api_key.h ${generated}/include/kparse/version.h
         DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/kparse)

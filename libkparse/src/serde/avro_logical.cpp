@@ -7,7 +7,7 @@
 #include <chrono>
 #include <cmath>
 
-#include <fast_float/fast_float.h>
+#include "base/wire/parse_double.h"
 
 namespace kparse::serde {
 namespace {
@@ -143,8 +143,7 @@ void write_short_float(JsonWriter& out, float value) noexcept {
   std::array<char, 32> digits{};
   double nearest = value;
   if (std::isfinite(value))
-    fast_float::from_chars(digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr,
-                           nearest);
+    parse_double(digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr, nearest);
   out.float64(nearest);
 }
 

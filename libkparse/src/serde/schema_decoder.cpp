@@ -161,9 +161,8 @@ const SchemaDecoder::Impl::Resolved& SchemaDecoder::Impl::resolve_embedded(std::
   if (const auto found = embedded_.find(avro_schema); found != embedded_.end()) return found->second;
   Resolved resolved;
   resolved.label = "the schema in its Avro container";
-  const std::string wrong = failure_of([&] {
-    resolved.schemas.push_back(&sources.compile(sources.store.keep({"AVRO", std::string(avro_schema)})));
-  });
+  const std::string wrong = failure_of(
+      [&] { resolved.schemas.push_back(&sources.compile(sources.store.keep({"AVRO", std::string(avro_schema)}))); });
   if (!wrong.empty()) fail(ValueProblem::bad_schema, "has " + resolved.label + ", which cannot be used: " + wrong);
   return embedded_[std::string(avro_schema)] = std::move(resolved);
 }

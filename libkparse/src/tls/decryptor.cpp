@@ -42,7 +42,7 @@ TlsStart tls_start(Bytes b) noexcept {
   const bool hello = fits(0, [](std::uint8_t v) { return v == handshake; }) &&
                      fits(1, [](std::uint8_t v) { return v == 3; }) && fits(2, [](std::uint8_t v) { return v <= 4; }) &&
                      fits(3, [](std::uint8_t v) { return v <= 0x48; }) &&
-                     fits(5, [](std::uint8_t v) { return v == Message::client_hello || v == Message::server_hello; }) &&
+                     fits(5, [](std::uint8_t v) { return v == client_hello || v == server_hello; }) &&
                      fits(6, [](std::uint8_t v) { return v == 0; }) && fits(9, [](std::uint8_t v) { return v == 3; }) &&
                      fits(10, [](std::uint8_t v) { return v <= 4; });
   if (!hello) return TlsStart::no;

@@ -35,7 +35,7 @@ class Rig final : public Observer {
   [[nodiscard]] analysis::Summary finish() { return summary_of(analyzer_); }
   /// The same, for a result that is a member of the shard.
   template <class T>
-  [[nodiscard]] T finish(std::optional<T> analysis::Shard::*result) {
+  [[nodiscard]] T finish(std::optional<T> analysis::Shard::* result) {
     return std::move(finish().shards.front().*result).value();
   }
 

@@ -92,7 +92,10 @@ Request Script::make(Talk& t, const Call& c, Stamp when) {
 
 std::string rendered(const Traffic& traffic, const RunStats& run, Format format) {
   StringOutput out;
-  EXPECT_TRUE(render({.run = run, .traffic = traffic}, {.format = format}, out).ok());
+  Summary summary;
+  summary.run = run;
+  summary.traffic = traffic;
+  EXPECT_TRUE(render(summary, {.format = format}, out).ok());
   return out.text();
 }
 

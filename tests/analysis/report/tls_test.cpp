@@ -59,7 +59,9 @@ TEST(ReportTls, json) {
   JsonRenderer json(out);
   const std::vector<std::string> captures;
   Fields f(json, captures);
-  f.object({}, [&] { describe_tls(f, Report({.traffic = d})); });
+  Summary summary;
+  summary.traffic = d;
+  f.object({}, [&] { describe_tls(f, Report(summary)); });
   EXPECT_EQ(
       out.text(),
       R"({"tls":[{"server":"10.1.0.1:9092","version":"TLS 1.3","cipher":"TLS_AES_128_GCM_SHA256","alpn":null,"sni":"broker-1",)"

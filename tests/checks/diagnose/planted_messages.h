@@ -221,17 +221,13 @@ inline std::vector<FieldMistake> field_mistakes() {
          return s.row->what == What::integer ? Planted({0, size, big_endian(s.row->integer, width)}) : std::nullopt;
        }},
       {"missing-field", Reach::one_field,
-       [](auto& s, auto) {
-         return s.is_field() ? Planted({0, s.bytes.size(), ""}) : std::nullopt;
-       }},
+       [](auto& s, auto) { return s.is_field() ? Planted({0, s.bytes.size(), ""}) : std::nullopt; }},
       {"extra-field", Reach::one_field,
        [](auto& s, unsigned random) {
          return s.is_field() ? Planted({0, 0, big_endian(N{random / 4 % 5} - 1, 1U << random % 4)}) : std::nullopt;
        }},
       {"missing-tag-buffer", Reach::throughout,
-       [](auto& s, auto) {
-         return s.is_tag_buffer() ? Planted({0, s.bytes.size(), ""}) : std::nullopt;
-       }},
+       [](auto& s, auto) { return s.is_tag_buffer() ? Planted({0, s.bytes.size(), ""}) : std::nullopt; }},
       {"extra-tag-buffer", Reach::throughout,
        [](auto& s, auto) {
          return s.row->what == What::structure && !s.flexible ? Planted({s.bytes.size(), 0, std::string(1, '\0')})

@@ -38,7 +38,7 @@ class BaselineFile : public testing::Test {
                 message + "\"}]}");
   }
   void expect_other_subjects_are_new() const {
-    for (std::string Finding::*member : {&Finding::client_id, &Finding::api, &Finding::topic, &Finding::group}) {
+    for (std::string Finding::* member : {&Finding::client_id, &Finding::api, &Finding::topic, &Finding::group}) {
       Finding other = refusal();
       other.*member = "other";
       EXPECT_FALSE(known_.has(other));

@@ -4,9 +4,9 @@
 #include <fstream>
 #include <set>
 
-#include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include "base/support/format.h"
 #include "kparse/analysis.h"
 #include "support.h"
 
@@ -20,7 +20,7 @@ constexpr std::int64_t minute_ns = 60'000'000'000;
 std::string visitors_script() {
   std::string script = "connections:";
   for (int n = 0; n < visitors; ++n) {
-    script += fmt::format(R"(
+    script += kparse::format_text(R"(
 - clientId: c{0}
   begin: {1}s
   steps:
@@ -49,14 +49,14 @@ std::string visitors_script() {
     version: 7
     body: {{groupId: g{0}, memberId: m, topics: [{{name: t{0}, partitions: [{{}}]}}]}}
     answer: {{topics: [{{name: t{0}, partitions: [{{}}]}}]}})",
-                          n, 60 * n);
+                                  n, 60 * n);
   }
   return script;
 }
 
 struct EndlessRun final : FindingListener, DiagnosticHandler {
   explicit EndlessRun(std::int64_t expires_after_ns) {
-    const std::string file = fmt::format("{}kparse-expiry-{}", testing::TempDir(), getpid());
+    const std::string file = kparse::format_text("{}kparse-expiry-{}", testing::TempDir(), getpid());
     std::ofstream(file, std::ios::binary) << test::crafted(visitors_script());
     LintOptions rules;
     rules.max_findings = 300'000;  // A client has several.

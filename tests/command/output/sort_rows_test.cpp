@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/render/sort_rows.h"
 
 #include <algorithm>
 #include <random>
 
 #include <gtest/gtest.h>
+
+#include "base/support/sort_rows.h"
 
 TEST(SortRows, GivesTheOrderOfStableSort) {
   using KeyedRow = std::pair<unsigned, std::string>;
@@ -14,7 +15,7 @@ TEST(SortRows, GivesTheOrderOfStableSort) {
     for (unsigned i = 0; i < size; ++i) rows[i] = {random() % 7, std::to_string(i)};
     std::vector<KeyedRow> expected = rows;
     std::ranges::stable_sort(expected, std::greater(), &KeyedRow::first);
-    kparse::analysis::sort_rows(rows, std::greater(), &KeyedRow::first);
+    kparse::sort_rows(rows, std::greater(), &KeyedRow::first);
     ASSERT_EQ(rows, expected);
   }
 }

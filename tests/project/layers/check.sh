@@ -39,7 +39,7 @@ allowed() {
       [[ $list == *" library "* ]] && return ;;
     platform/process/*) layer=platform/process ; [[ $1 == tools/* ]] && return ;;
     platform/*) layer=platform ; [[ $1 != libkparse/include/* ]] && return ;;
-    absl/* | fmt/*) layer=external ; [[ $1 == tools/* || $1 =~ $analysis ]] && return ;;
+    absl/*) layer=external ; [[ $1 == tools/* || $1 =~ $analysis ]] && return ;;
     */*) find_layer "$target" ;;
     *) layer=$2 ;;  # beside the file
   esac
@@ -66,9 +66,9 @@ for header in libkparse/include/kparse/*.h; do
   check_includes "$header" "${layer_of[$name]}"
 done
 
-# The core library links its four codecs and nothing else: no Abseil, fmt, RapidJSON, CLI11, pcap. Nothing includes tests.
+# The core library links its four codecs and nothing else: no Abseil, RapidJSON, CLI11, pcap. Nothing includes tests.
 while read -r hit; do fault "$hit: not in the library"; done < <(
-  grep -rnE '^ *# *include +[<"](absl|date|fmt|rapidjson|utf8proc|CLI|pcap)' --include='*.h' --include='*.cpp' libkparse/src libkparse/include |
+  grep -rnE '^ *# *include +[<"](absl|date|rapidjson|utf8proc|CLI|pcap)' --include='*.h' --include='*.cpp' libkparse/src libkparse/include |
     grep -vE "$analysis|^libkparse/src/serde/.*<rapidjson/|^libkparse/src/serde/protobuf/versions.h:.*<absl/log/")
 while read -r hit; do fault "$hit: Abseil's containers are not exception-safe; use base/support/hash_table.h"; done < <(
   grep -rnE '^ *# *include +[<"]absl/container' --exclude=hash_table.h libkparse/src)
@@ -84,7 +84,7 @@ while read -r hit; do fault "$hit: settings of the process belong to the command
 
 # A header with an extension counts as the system's unless it is known to be portable.
 system_code='^(libkparse/src/platform/|tools/(live|proxy)/|tools/command/(proxy_|conform_|broker_options))'
-portable='(absl|CLI|curl|date|epan|fast_float|fmt|google|isa-l|kparse|nanobind|openssl|pcap|rapidjson|toml\+\+|utf8|wiretap|wsutil|yaml-cpp)/'
+portable='(absl|CLI|curl|date|epan|fast_float|google|isa-l|kparse|nanobind|openssl|pcap|rapidjson|toml\+\+|utf8|wiretap|wsutil|yaml-cpp)/'
 portable+='|(archive|archive_entry|http_parser|llhttp|lz4frame|snappy|utf8proc|wireshark|ws_version|xxhash|zlib|zstd|zstd_errors)\.h'
 portable+='|(stddef|stdint|[in]mmintrin|arm_acle)\.h'
 while read -r hit; do fault "$hit: a system's own headers belong to libkparse/src/platform"; done < <(

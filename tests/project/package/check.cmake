@@ -61,7 +61,7 @@ run(${CXX} -std=c++20 ${SOURCE}/user_tls.cpp -o tls-by-pkg-config ${flags})
 run_program(${box}/tls-by-pkg-config)
 
 run(pkg-config --print-requires --print-requires-private kparse kparse-tls)
-if(out MATCHES "absl|fmt|analysis" OR (out MATCHES "zlib" AND out MATCHES "libisal"))
+if(out MATCHES "absl|analysis" OR (out MATCHES "zlib" AND out MATCHES "libisal"))
   message(FATAL_ERROR "the core requires: ${out}")
 endif()
 

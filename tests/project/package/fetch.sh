@@ -10,7 +10,7 @@ trap 'rm -rf "$box"' EXIT
 cp tests/project/package/fetch/CMakeLists.txt tests/project/package/user.cpp samples/code/request_headers.cpp "$box"
 jobs=$(cmake -P tools/cmake/jobs.cmake)
 hidden=()
-for package in absl CLI11 fmt GTest OpenSSL RapidJSON Wireshark yaml-cpp; do
+for package in absl CLI11 GTest OpenSSL RapidJSON Wireshark yaml-cpp; do
   hidden+=("-DCMAKE_DISABLE_FIND_PACKAGE_$package=ON")
 done
 

@@ -14,7 +14,7 @@ function(check_configuration installs_analysis)
   endif()
 endfunction()
 
-check_configuration(FALSE -DKPARSE_TESTS=OFF -DCMAKE_DISABLE_FIND_PACKAGE_absl=ON -DCMAKE_DISABLE_FIND_PACKAGE_fmt=ON
+check_configuration(FALSE -DKPARSE_TESTS=OFF -DCMAKE_DISABLE_FIND_PACKAGE_absl=ON
                     -DCMAKE_DISABLE_FIND_PACKAGE_RapidJSON=ON -DCMAKE_DISABLE_FIND_PACKAGE_ZLIB=${ISAL}
                     -DCMAKE_DISABLE_FIND_PACKAGE_OpenSSL=ON)
 if(ANALYSIS)

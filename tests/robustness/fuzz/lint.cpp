@@ -19,7 +19,8 @@ std::string findings_of(const Talk& talk, bool short_cuts) {
   Cluster cluster(1000);
   Linter linter(options, cluster);
   observe(talk, cluster, linter, short_cuts);
-  analysis::Summary summary = {.run = one_capture()};
+  analysis::Summary summary;
+  summary.run = one_capture();
   summary.shards.push_back({.captures = {summary.run.inputs[0].name}});
   const analysis::Findings& found = summary.shards[0].findings.emplace(
       analysis::findings_of(linter, linter.finish({.time_ns = 1'700'000'100'000'000'000, .packet = 5000})));

@@ -111,8 +111,7 @@ class Analysis {
 
   /// Whether a failure was reported.
   bool run() {
-    feed(
-        streams_, [this](std::uint64_t n) -> auto& { return open_.at(n).connection; });
+    feed(streams_, [this](std::uint64_t n) -> auto& { return open_.at(n).connection; });
     const Stamp end = streams_.pieces.back().at;
     bool failed = false;
     for (auto& [number, c] : open_) {
@@ -220,8 +219,7 @@ TEST(NoMemory, JsonAndTrees) {
     std::map<std::uint64_t, Connection> open;
     for (const Streams::Piece& p : streams.pieces) open.try_emplace(p.connection, ConnectionOptions{}, printer);
     start_counting_allocations();
-    feed(
-        streams, [&](std::uint64_t n) -> auto& { return open.at(n); });
+    feed(streams, [&](std::uint64_t n) -> auto& { return open.at(n); });
     return std::ranges::any_of(open, [](const auto& c) { return static_cast<bool>(c.second.error()); });
   };
   EXPECT_GT(fail_each_allocation(print, Allocations::first_of_each_call_stack), 20u);
@@ -246,8 +244,7 @@ void fail_each_allocation_of_tls(const std::string& file, const std::string& key
       log.add_line(std::string_view(key_log).substr(at, end - at));
     EXPECT_EQ(log.counts().left_out, 0u);
     if (log.error()) return true;
-    feed(
-        streams, [&](std::uint64_t n) -> auto& { return open.at(n); });
+    feed(streams, [&](std::uint64_t n) -> auto& { return open.at(n); });
     int failed = 0;
     for (auto& [number, decryptor] : open) {
       decryptor.finish({});

@@ -6,10 +6,8 @@
 #include <cstdlib>
 #include <future>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "analysis/pipeline/connection_split.h"
+#include "base/support/format.h"
 #include "base/support/url.h"
 #include "options/check_status.h"
 #include "options/command_line.h"
@@ -106,7 +104,7 @@ Result Invocation::take_result(int status) {
   Result result{.status = statuses[status], .data = std::exchange(output_, {})};
   const std::lock_guard lock(mutex_);
   if (status == status_done) warnings_.insert(warnings_.end(), errors_.begin(), errors_.end());
-  if (status != status_done) result.error = fmt::format("{}", fmt::join(errors_, "\n"));
+  if (status != status_done) result.error = join_text(errors_, "\n");
   if (status != status_done && errors_.empty()) result.error = "not everything could be decoded; the data says where";
   for (const std::string& warning : warnings_) (result.warnings += warning) += '\n';
   errors_.clear();

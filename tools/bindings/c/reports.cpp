@@ -2,13 +2,11 @@
 // Summaries: making, saving, merging and rendering them.
 #include <algorithm>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "analysis/pipeline/not_seen.h"
 #include "analysis/render/csv_renderer.h"
 #include "analysis/render/json_renderer.h"
 #include "analysis/sheets/tables.h"
+#include "base/support/format.h"
 #include "base/support/url.h"
 #include "bindings/c/invocation.h"
 #include "bindings/c/summary.h"
@@ -65,8 +63,8 @@ Result render_table(const Summary& summary, std::string_view name) {
   const sheets::TableKind* const kind = sheets::find_table(View::report, name);
   if (kind == nullptr)
     return {KPARSE_BAD_ARGUMENT,
-            fmt::format("the table must be one of {}", fmt::join(sheets::table_names(View::report), ", "))};
-  if (!kind->is_in(summary)) return {KPARSE_BAD_ARGUMENT, fmt::format("a brief report has no {}", name)};
+            format_text("the table must be one of {}", join_text(sheets::table_names(View::report), ", "))};
+  if (!kind->is_in(summary)) return {KPARSE_BAD_ARGUMENT, format_text("a brief report has no {}", name)};
   StringOutput out;
   Renderer renderer(out);
   std::vector<std::string> warnings;

@@ -2,6 +2,8 @@
 #include "command/shared/batch.h"
 
 #include "analysis/render/human.h"
+#include "base/support/format.h"
+#include "base/wire/parse_double.h"
 #include "command/shared/byte_input.h"
 #include "command/shared/json_brackets.h"
 #include "platform/process/interrupt.h"
@@ -12,9 +14,6 @@
 #include <cmath>
 #include <cstdlib>
 
-#include <fast_float/fast_float.h>
-
-#include <fmt/format.h>
 #include <rapidjson/error/en.h>
 #include <rapidjson/stringbuffer.h>
 #include <rapidjson/writer.h>
@@ -53,7 +52,7 @@ std::size_t huge_number(std::string_view text) {
     // Without an exponent it takes 309 digits.
     const bool large = number.size() > 300 || number.find_first_of("eE") != number.npos;
     double value = 0;
-    if (large) fast_float::from_chars(number.data(), number.data() + number.size(), value);
+    if (large) parse_double(number.data(), number.data() + number.size(), value);
     if (std::isinf(value)) return i;
     i = end - 1;
   }
@@ -77,9 +76,9 @@ void pass_through(const Json& line, std::string_view input, JsonWriter& out) {
 }  // namespace
 
 std::string parse_json(std::string_view text, rapidjson::Document& to) {
-  if (nesting(text) > deepest) return fmt::format("JSON nested deeper than {}", deepest);
+  if (nesting(text) > deepest) return format_text("JSON nested deeper than {}", deepest);
   if (const std::size_t at = huge_number(text); at != text.npos)
-    return fmt::format("not JSON at byte {}: {}", at, rapidjson::GetParseError_En(rapidjson::kParseErrorNumberTooBig));
+    return format_text("not JSON at byte {}: {}", at, rapidjson::GetParseError_En(rapidjson::kParseErrorNumberTooBig));
   to.Parse<rapidjson::kParseIterativeFlag | rapidjson::kParseFullPrecisionFlag | rapidjson::kParseValidateEncodingFlag>(
       text.data(), text.size());
   std::size_t at = to.GetErrorOffset();
@@ -89,13 +88,13 @@ std::string parse_json(std::string_view text, rapidjson::Document& to) {
     if (at == text.npos) return "";
     wrong = rapidjson::kParseErrorStringUnicodeSurrogateInvalid;
   }
-  return fmt::format("not JSON at byte {}: {}", at, rapidjson::GetParseError_En(wrong));
+  return format_text("not JSON at byte {}: {}", at, rapidjson::GetParseError_En(wrong));
 }
 
 std::string take_number(const Json& line, const char* name, int& to) {
   const auto at = line.FindMember(name);
   if (at == line.MemberEnd()) return "";
-  if (!at->value.IsInt()) return fmt::format("'{}' is not a number", name);
+  if (!at->value.IsInt()) return format_text("'{}' is not a number", name);
   to = at->value.GetInt();
   return "";
 }
@@ -103,7 +102,7 @@ std::string take_number(const Json& line, const char* name, int& to) {
 std::string take_text(const Json& line, const char* name, std::string& to) {
   const auto at = line.FindMember(name);
   if (at == line.MemberEnd()) return "";
-  if (!at->value.IsString()) return fmt::format("'{}' is not a string", name);
+  if (!at->value.IsString()) return format_text("'{}' is not a string", name);
   to = view(at->value);
   return "";
 }
@@ -153,7 +152,7 @@ int end_batch(Context& context, const std::string& input, const BatchCounts& cou
   }
   if (counts.failed == 0) return status_done;
   context.diagnostics.error(
-      "", fmt::format("{} of {} {} an error", counts.failed, plural(counts.lines, "line"), counts.failed == 1 ? "has" : "have"));
+      "", format_text("{} of {} {} an error", counts.failed, plural(counts.lines, "line"), counts.failed == 1 ? "has" : "have"));
   return status_findings;
 }
 

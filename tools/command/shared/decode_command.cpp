@@ -5,8 +5,7 @@
 #include <algorithm>
 #include <memory>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "capture/file/log_segment.h"
 #include "command/shared/batch.h"
 #include "command/shared/byte_input.h"
@@ -160,10 +159,10 @@ class Decode final : public Command {
     hints.drafts = records.draft != nullptr;
     if (job_.what == DecodeWhat::message && !job_.name.empty())
       if (const std::string wrong = resolve_hints(hints); !wrong.empty()) return usage_error(context, "decode", wrong);
-    if (inputs_.empty() && !context.input && platform::is_terminal(platform::standard_input)) context.diagnostics.warning("", fmt::format("paste the bytes, then press {}", platform::end_of_input_keys));
+    if (inputs_.empty() && !context.input && platform::is_terminal(platform::standard_input)) context.diagnostics.warning("", format_text("paste the bytes, then press {}", platform::end_of_input_keys));
     const bool segments = !inputs_.empty() && std::ranges::all_of(inputs_, is_segment_file);
     if (segments && job_.what == DecodeWhat::message && capture::log_file_suffix(inputs_[0]) == ".log")
-      return usage_error(context, "decode", fmt::format("{} is a log segment. Read it with kparse records, or pass --records", inputs_[0]));
+      return usage_error(context, "decode", format_text("{} is a log segment. Read it with kparse records, or pass --records", inputs_[0]));
     if (segments) job_.topic = common_topic(inputs_);
     std::vector<Paste> pastes;
     if (const int wrong = read_decode_input(context, inputs_, binary_, pastes)) return wrong;

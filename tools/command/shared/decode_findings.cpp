@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
+#include "base/support/format.h"
 
 namespace kparse::cli {
 namespace {
@@ -74,7 +74,7 @@ void DecodeFindings::write_line(analysis::Output& out, std::string_view object) 
   if (!list.ok()) throw_no_memory();
   object.remove_suffix(1);
   out.write(object);
-  out.write(fmt::format("{}\"findings\":{}}}\n", object == "{" ? "" : ",", list.view()));
+  out.write(format_text("{}\"findings\":{}}}\n", object == "{" ? "" : ",", list.view()));
 }
 
 void DecodeFindings::print(Diagnostics& out, const std::string& label, bool fatal) const {
@@ -83,7 +83,7 @@ void DecodeFindings::print(Diagnostics& out, const std::string& label, bool fata
     for (const Mistake& mistake : finding.mistakes) excerpts += excerpt_text(mistake);
     const bool explains_failure = fatal && finding.severity() == Severity::error && lint::is_fault_of_bytes(finding);
     out.illustrated(fails(finding) || explains_failure, label,
-                    fmt::format("{} {}: {}", name_of(finding.severity()), finding.rule->id, finding.message), excerpts);
+                    format_text("{} {}: {}", name_of(finding.severity()), finding.rule->id, finding.message), excerpts);
   }
 }
 

@@ -3,9 +3,7 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
+#include "base/support/format.h"
 #include "base/support/url.h"
 #include "capture/file/head.h"
 #include "capture/file/other_files.h"
@@ -29,7 +27,7 @@ int read_file(Context& context, const std::string& name, bool binary, PasteResul
   const Bytes bytes = bytes_of(content);
   if (!binary && bytes.size() >= 24 && capture::starts_capture(bytes))
     return usage_error(context, "decode",
-                       fmt::format("{} is a capture. To see its messages, run: kparse dump {}", shown, name));
+                       format_text("{} is a capture. To see its messages, run: kparse dump {}", shown, name));
   const std::string_view advice = capture::other_file_advice(bytes);
   result = binary ? only_reading(paste_of("binary", std::move(content))) : read_pasted_file(std::move(content));
   if (result.error.empty()) return status_done;
@@ -63,7 +61,7 @@ int read_decode_input(Context& context, std::vector<std::string> arguments, bool
   constexpr std::size_t shortest_message = 12;
   if (std::ranges::none_of(arguments, is_file) &&
       std::ranges::any_of(arguments, [](const std::string& a) { return a.size() < shortest_message; }))
-    arguments = {fmt::format("{}", fmt::join(arguments, " "))};
+    arguments = {join_text(arguments, " ")};
   for (const std::string& argument : arguments) {
     PasteResult result;
     if (const int wrong = read_argument(context, argument, binary, result)) return wrong;

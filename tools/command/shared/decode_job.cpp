@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "analysis/annotate/cut_body.h"
+#include "base/support/format.h"
 #include "checks/diagnose/group_payload.h"
 #include "command/shared/decode_command.h"
 #include "command/shared/message_name.h"
@@ -69,7 +68,7 @@ std::string JobDecoder::run(const DecodeJob& job, Bytes bytes, JsonWriter& out) 
       const auto kinds = payload_kinds();
       if (std::find(kinds.begin(), kinds.end(), job.name) == kinds.end()) {
         if (job.name.empty()) return "no kind of payload was named";
-        return fmt::format("there is no kind of payload '{}'{}", job.name,
+        return format_text("there is no kind of payload '{}'{}", job.name,
                            did_you_mean(job.name, {kinds.begin(), kinds.end()}));
       }
       if (!dump_.payload(out, job.name, job.version, job.api_key, bytes, error_) && !error_)
@@ -176,7 +175,7 @@ std::string JobDecoder::with_header(const Message& m, int version, Bytes bytes, 
   if (header_of.request) {
     const RequestHeader h = decode_request_header(bytes);
     if (!h.error && (h.api_key != m.api_key || h.version != version))
-      return fmt::format("the header says API {} version {}, not {} version {}", h.api_key, h.version, m.api_key,
+      return format_text("the header says API {} version {}, not {} version {}", h.api_key, h.version, m.api_key,
                          version);
     size = h.size;
     broken = h.error;

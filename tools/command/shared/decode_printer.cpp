@@ -3,11 +3,9 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "analysis/annotate/cut_body.h"
 #include "analysis/render/human.h"
+#include "base/support/format.h"
 #include "paste/batch_search.h"
 #include "paste/recognise.h"
 #include "process/words.h"
@@ -20,12 +18,12 @@ std::string why_unidentified(const FoundMessage& found, const MessageHints& hint
   if (found.bytes.empty()) return "there are no bytes to decode";
   if (!found.doubt.empty()) return found.doubt;
   if (hints.message != nullptr || hints.api != nullptr)
-    return fmt::format("the bytes decode as no version of {}. Pass --version to see where decoding fails",
+    return format_text("the bytes decode as no version of {}. Pass --version to see where decoding fails",
                        hints.message != nullptr ? hints.message->name : hints.api->name);
   if (found.bytes.size() > 4 && !found.size && load_be<std::uint16_t>(found.bytes.data()) == 0) {
     const std::size_t size = load_be<std::uint32_t>(found.bytes.data());
     if (size > found.bytes.size() - 4)
-      return fmt::format(
+      return format_text(
           "the bytes are not a whole request: their size prefix would be {}, but only {} follow. For a "
           "response, pass --message and --version",
           size, found.bytes.size() - 4);
@@ -56,7 +54,7 @@ DecodePrinter::DecodePrinter(Context& context, JobDecoder& decoder, DecodeFindin
 
 void DecodePrinter::warn_of_other(const Paste& taken, const Paste& other) {
   context_.diagnostics.warning("",
-                               fmt::format("the text was read as {}, but also decodes as {}", taken.form, other.form));
+                               format_text("the text was read as {}, but also decodes as {}", taken.form, other.form));
 }
 
 int DecodePrinter::messages(std::vector<Paste> pastes, const MessageHints& hints) {
@@ -74,7 +72,7 @@ int DecodePrinter::messages(std::vector<Paste> pastes, const MessageHints& hints
           readings, {}, [](const Interpretation& r) { return std::pair(r.fit, r.evidence >= evidence_of_name); }) -
       readings.begin());
   context_.diagnostics.detail("",
-                              fmt::format("read {} from {}", plural(joined[best].size(), "byte"), pastes[best].form));
+                              format_text("read {} from {}", plural(joined[best].size(), "byte"), pastes[best].form));
   for (std::size_t i = best + 1; i < readings.size(); ++i)
     if (readings[i].fit == Fit::exact && joined[i] != joined[best]) warn_of_other(pastes[best], pastes[i]);
   if (connections[best] > 1)
@@ -124,14 +122,14 @@ int DecodePrinter::print(const Interpretation& reading, const MessageHints& hint
   if (!reading.doubt.empty()) context_.diagnostics.warning("", reading.doubt);
   if (stated && first.header && !hints.header && !hints.size_prefix)
     context_.diagnostics.warning(
-        "", fmt::format("the bytes start with {}, so they are decoded as with {}",
+        "", format_text("the bytes start with {}, so they are decoded as with {}",
                         first.size ? "a size prefix and a header" : "a header", first.size ? "--frame" : "--header"));
   int status = status_done;
   findings_.prepare(reading.messages);
   for (const FoundMessage& found : reading.messages) {
     findings_.select(static_cast<std::size_t>(&found - &first));
-    std::string label = several ? fmt::format("message {}", &found - &first + 1) : "";
-    if (found.message != nullptr) label += fmt::format("{}{}", several ? ", " : "", found.message->name);
+    std::string label = several ? format_text("message {}", &found - &first + 1) : "";
+    if (found.message != nullptr) label += format_text("{}{}", several ? ", " : "", found.message->name);
     if (annotate_ && &found != &first) context_.out.write('\n');
     status = std::max(status, print(found, !stated || context_.input, label));
     if (status == status_usage) return status;
@@ -142,7 +140,7 @@ int DecodePrinter::print(const Interpretation& reading, const MessageHints& hint
     if (found.message != nullptr && !found.doubt.empty()) context_.diagnostics.warning(label, found.doubt);
     if (found.size && *found.size != found.bytes.size() && !findings_.locates_failure())
       context_.diagnostics.error(label,
-                                 fmt::format("the size prefix says {}, but {}{} follow", plural(*found.size, "byte"),
+                                 format_text("the size prefix says {}, but {}{} follow", plural(*found.size, "byte"),
                                              found.missing() > 0 ? "only " : "", found.bytes.size()));
   }
   if (reading.fit == Fit::stated && status != status_done && !hints.size_prefix && !first.size &&
@@ -156,7 +154,7 @@ int DecodePrinter::print(const Interpretation& reading, const MessageHints& hint
 
 void DecodePrinter::print_title(const FoundMessage& found) {
   const std::string title =
-      found.message != nullptr ? fmt::format("{} v{}", found.message->name, found.version) : "Unknown message";
+      found.message != nullptr ? format_text("{} v{}", found.message->name, found.version) : "Unknown message";
   context_.out.print("{}\n", Painter(context_.color())(Style::bold, title));
 }
 
@@ -240,7 +238,7 @@ int DecodePrinter::print_batches(Bytes bytes, const std::vector<Bytes>& sets) {
     if (annotate_ && done != bytes.data()) context_.out.write('\n');
     if (set.data() != done)
       context_.diagnostics.error(
-          "", fmt::format("skipped {} that could not be decoded. A batch with a right CRC follows at byte {}, and "
+          "", format_text("skipped {} that could not be decoded. A batch with a right CRC follows at byte {}, and "
                           "its positions count from there",
                           plural(static_cast<std::size_t>(set.data() - done), "byte"), set.data() - bytes.data()));
     JsonWriter json;
@@ -251,7 +249,7 @@ int DecodePrinter::print_batches(Bytes bytes, const std::vector<Bytes>& sets) {
     done = set.data() + set.size();
   }
   if (const auto left = static_cast<std::size_t>(bytes.data() + bytes.size() - done); left > 0)
-    context_.diagnostics.error("", fmt::format("skipped {} after the last whole batch", plural(left, "byte")));
+    context_.diagnostics.error("", format_text("skipped {} after the last whole batch", plural(left, "byte")));
   return status_findings;
 }
 
@@ -279,11 +277,11 @@ void DecodePrinter::report_problems(const std::string& label, std::size_t offset
     char path[256];
     const std::string_view name = note.node == no_node ? std::string_view{} : path_of(note.node, path);
     context_.diagnostics.warning(
-        label, fmt::format("{} at {}{}byte {}: {}", name_of(note.rule), name, name.empty() ? "" : ", ",
+        label, format_text("{} at {}{}byte {}: {}", name_of(note.rule), name, name.empty() ? "" : ", ",
                            offset + note.offset, message_of(note.rule)));
   }
   if (const Error& error = decoder_.error())
-    context_.diagnostics.error(label, fmt::format("at byte {}, {}", offset + error.offset, explain_error(error)));
+    context_.diagnostics.error(label, format_text("at byte {}, {}", offset + error.offset, explain_error(error)));
 }
 
 }  // namespace kparse::cli

@@ -2,8 +2,7 @@
 // kparse encode: Kafka's JSON to message bytes.
 #include "command/shared/encode_command.h"
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "command/shared/batch.h"
 #include "command/shared/byte_input.h"
 #include "command/shared/json_brackets.h"
@@ -99,7 +98,7 @@ class Encode final : public Command {
     if (messages.empty()) return usage_error(context, "encode", missing_option());
     Writer bytes;
     for (std::size_t i = 0; i < messages.size(); ++i) {
-      const std::string source = messages.size() == 1 ? input_ : fmt::format("{}, message {}", input_, i + 1);
+      const std::string source = messages.size() == 1 ? input_ : format_text("{}, message {}", input_, i + 1);
       if (const int status = append(context, encoder, messages[i], source, bytes); status != status_done) return status;
     }
     write(context, bytes.view());
@@ -142,14 +141,14 @@ class Encode final : public Command {
     }
     if (encoder.error()) {
       char path[512], message[512];
-      context.diagnostics.error(source, fmt::format("{}{}{}", place(path_of(encoder.error().place, path)),
+      context.diagnostics.error(source, format_text("{}{}{}", place(path_of(encoder.error().place, path)),
                                                     message_of(encoder.error(), message), hint_for(encoder.error())));
       return status_findings;
     }
     return status_done;
   }
 
-  static std::string place(std::string_view field) { return field.empty() ? "" : fmt::format("{}: ", field); }
+  static std::string place(std::string_view field) { return field.empty() ? "" : format_text("{}: ", field); }
 
   void write(Context& context, Bytes bytes) const {
     if (raw_) return context.out.write(kparse::text(bytes));

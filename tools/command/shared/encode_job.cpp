@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "command/shared/batch.h"
 #include "command/shared/encode_command.h"
 #include "command/shared/field_spellings.h"
@@ -50,14 +49,14 @@ bool JobEncoder::part(const Message& m, int version, const rapidjson::Value& jso
     std::string field = path(i.place);
     if (i.known) {
       notes_.push_back(
-          {"notInVersion", std::move(field), fmt::format("left out: version {} does not have it", version)});
+          {"notInVersion", std::move(field), format_text("left out: version {} does not have it", version)});
     } else {
-      notes_.push_back({"unknownMember", fmt::format("{}{}{}", field, field.empty() ? "" : ".", i.name),
-                        fmt::format("left out: {} has no such field", m.name)});
+      notes_.push_back({"unknownMember", format_text("{}{}{}", field, field.empty() ? "" : ".", i.name),
+                        format_text("left out: {} has no such field", m.name)});
     }
   }
   if (const auto more = encoder_.all_ignored() - encoder_.ignored().size(); more > 0)
-    notes_.push_back({"unknownMember", "", fmt::format("{} more members were left out", more)});
+    notes_.push_back({"unknownMember", "", format_text("{} more members were left out", more)});
   return !error_;
 }
 
@@ -69,7 +68,7 @@ std::string JobEncoder::with_header(const EncodeJob& job, const Message& m, cons
   int header_version = of.version;
   if (std::string wrong = take_number(json, "headerVersion", header_version); !wrong.empty()) return wrong;
   if (header_version != of.version)
-    return fmt::format("'headerVersion' is {}, but {} version {} has header version {}", header_version, m.name,
+    return format_text("'headerVersion' is {}, but {} version {} has header version {}", header_version, m.name,
                        job.version, of.version);
 
   const std::size_t before = out.size();
@@ -85,7 +84,7 @@ std::string JobEncoder::with_header(const EncodeJob& job, const Message& m, cons
     const std::uint8_t* h = out.view().data() + header_at;
     const auto key = load_be<std::int16_t>(h), version = load_be<std::int16_t>(h + 2);
     if (key != m.api_key || version != job.version)
-      wrong = fmt::format("the header says API {} version {}, not {} version {}", key, version, m.api_key, job.version);
+      wrong = format_text("the header says API {} version {}, not {} version {}", key, version, m.api_key, job.version);
   }
   whole = whole && wrong.empty() && part(m, job.version, json["body"], out);
   if (whole && job.frame && !end_frame(out, begun)) wrong = "a frame can't have more than 2147483647 bytes";

@@ -5,9 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "base/support/ascii.h"
+#include "base/support/format.h"
 
 namespace kparse::cli {
 namespace {
@@ -42,17 +41,17 @@ std::string respell_object(NodeId parent, int version, const rapidjson::Value& j
     const Match match = find_field(parent, version, name);
     if (match.node == no_node) continue;
     const Field& own = field(match.node);
-    if (match.other != no_node) return fmt::format("{}: may mean {} or {}", name, own.name, field(match.other).name);
+    if (match.other != no_node) return format_text("{}: may mean {} or {}", name, own.name, field(match.other).name);
     for (const auto& [node, spelling] : given)
-      if (node == match.node) return fmt::format("{}: is given twice, as {} and as {}", own.name, spelling, name);
+      if (node == match.node) return format_text("{}: is given twice, as {} and as {}", own.name, spelling, name);
     given.emplace_back(match.node, name);
     if (name != own.name) source.rename(member.name, own.name);
     if (own.below == 0) continue;
     if (const std::string wrong = respell_object(match.node, version, member.value, source); !wrong.empty())
-      return fmt::format("{}.{}", own.name, wrong);
+      return format_text("{}.{}", own.name, wrong);
     for (rapidjson::SizeType i = 0; member.value.IsArray() && i < member.value.Size(); ++i)
       if (const std::string wrong = respell_object(match.node, version, member.value[i], source); !wrong.empty())
-        return fmt::format("{}[{}].{}", own.name, i, wrong);
+        return format_text("{}[{}].{}", own.name, i, wrong);
   }
   return "";
 }

@@ -4,11 +4,10 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include <fmt/format.h>
-
 #include "analysis/findings/findings_out.h"
 #include "analysis/pipeline/reading.h"
 #include "analysis/render/json_renderer.h"
+#include "base/support/format.h"
 
 namespace kparse::cli {
 namespace {
@@ -29,7 +28,7 @@ std::string news_in(const std::string& message, const std::string& printed) {
     if (begin == 0) return message;
     news += ' ' + sentence;
   }
-  return news.empty() ? "" : fmt::format("{}.{}", analysis::as_above, news);
+  return news.empty() ? "" : format_text("{}.{}", analysis::as_above, news);
 }
 
 }  // namespace

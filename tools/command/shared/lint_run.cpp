@@ -3,9 +3,8 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "analysis/findings/findings_out.h"
+#include "base/support/format.h"
 #include "checks/lint/engine/strictness.h"
 #include "command/shared/finding_stream.h"
 #include "kparse/analysis/rows.h"
@@ -55,7 +54,7 @@ int LintRun::load(Context& context, std::string_view command) {
     if (!parsed)
       return usage_error(
           context, command,
-          fmt::format("--fail-on: invalid severity '{}' (expected error, warning, notice, info or never)",
+          format_text("--fail-on: invalid severity '{}' (expected error, warning, notice, info or never)",
                       *fail_on_text_));
     fail_on_ = *parsed;
   }

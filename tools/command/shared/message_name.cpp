@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "command/shared/message_name.h"
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "options/habits.h"
 #include "options/schema_find.h"
 
@@ -10,7 +9,7 @@ namespace kparse::cli {
 
 std::string did_you_mean(std::string_view typed, const std::vector<std::string>& names) {
   const std::string near = nearest(typed, names);
-  return near.empty() ? "" : fmt::format("; did you mean {}?", near);
+  return near.empty() ? "" : format_text("; did you mean {}?", near);
 }
 
 std::string resolve_message(std::string_view name, int version, const Message*& to) {
@@ -18,15 +17,15 @@ std::string resolve_message(std::string_view name, int version, const Message*& 
   const Message* m = find_message(name);
   if (!m) m = find_in_schema(name).message;
   if (const Api* api = m ? nullptr : find_in_schema(name).api)
-    return fmt::format("{0} is an API; its messages are {0}Request and {0}Response", api->name);
+    return format_text("{0} is an API; its messages are {0}Request and {0}Response", api->name);
   if (!m) {
     std::vector<std::string> names;
     for (const Message& one : messages()) names.emplace_back(one.name);
-    return fmt::format("there is no message '{}'{}", name, did_you_mean(name, names));
+    return format_text("there is no message '{}'{}", name, did_you_mean(name, names));
   }
-  if (m->versions.empty()) return fmt::format("{} has no version", m->name);
+  if (m->versions.empty()) return format_text("{} has no version", m->name);
   if (!m->versions.has(version))
-    return fmt::format("{} has no version {}, only {} to {}", m->name, version, m->versions.lo, m->versions.hi);
+    return format_text("{} has no version {}, only {} to {}", m->name, version, m->versions.lo, m->versions.hi);
   to = m;
   return "";
 }
@@ -35,7 +34,7 @@ std::string resolve_header(const Message& m, int version, HeaderOf& to) {
   to.api = find_api(m.api_key);
   to.request = m.kind == Kind::request;
   if (!to.api || (!to.request && m.kind != Kind::response))
-    return fmt::format("{} has no header: it is no request or response", m.name);
+    return format_text("{} has no header: it is no request or response", m.name);
   to.version = to.request ? request_header_version(*to.api, version) : response_header_version(*to.api, version);
   return "";
 }

@@ -2,8 +2,7 @@
 // kparse records: every record that was produced or fetched, with its headers.
 #include <memory>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "options/command.h"
 #include "options/header_setup.h"
 #include "options/option_kinds.h"
@@ -87,7 +86,7 @@ class RecordsCommand final : public Command {
     if (listing_.recognise) return "--template and --recognise cannot be used together";
     const std::string& text = *listing_.record_template;
     if (text.find('%') == std::string::npos)
-      return fmt::format("--template '{}' has no token such as %s; did you mean --format?{}",
+      return format_text("--template '{}' has no token such as %s; did you mean --format?{}",
                          url::without_credentials(text),
                          platform::is_windows ? " In a batch file, write each % as %%" : "");
     const std::string wrong = check_record_template(text);

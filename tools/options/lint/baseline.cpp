@@ -8,10 +8,10 @@
 #include <new>
 #include <optional>
 
-#include <fmt/format.h>
 #include <rapidjson/document.h>
 #include <rapidjson/error/en.h>
 
+#include "base/support/format.h"
 #include "kparse/convert.h"
 #include "kparse/json.h"
 #include "kparse/schema.h"
@@ -86,11 +86,11 @@ int error_code_in(std::string_view message) {
     const auto [end, failed] = std::from_chars(after.data(), after.data() + after.size(), code);
     if (failed == std::errc{} && after.substr(static_cast<std::size_t>(end - after.data())).starts_with(')')) {
       const std::string_view name = error_name(code);
-      if (before.ends_with(" unknown error ") || (!name.empty() && before.ends_with(fmt::format(" {} ", name))))
+      if (before.ends_with(" unknown error ") || (!name.empty() && before.ends_with(format_text(" {} ", name))))
         return code;
     } else if (before.ends_with(" is gone ")) {  // KP-SESSION-ERR
       for (int known = 1; !error_name(known).empty(); ++known)
-        if (after == fmt::format("{}).", error_name(known))) return known;
+        if (after == format_text("{}).", error_name(known))) return known;
     }
   }
   return 0;
@@ -104,14 +104,14 @@ std::string Baseline::read(const std::string& file) {
   rapidjson::Document document;
   document.Parse<rapidjson::kParseIterativeFlag>(text.data(), text.size());
   if (document.HasParseError())
-    return fmt::format("invalid JSON at byte {}: {}", document.GetErrorOffset(),
+    return format_text("invalid JSON at byte {}: {}", document.GetErrorOffset(),
                        rapidjson::GetParseError_En(document.GetParseError()));
   const rapidjson::Value& root = document;
   if (!root.IsObject()) return "not a lint baseline: it is not a JSON object";
   const std::optional<int> version = integer_of(root, "schemaVersion", 1);
   if (!version || *version < 1) return "not a lint baseline: 'schemaVersion' is not a positive integer";
   if (*version > baseline_version)
-    return fmt::format("the baseline has format version {}, and this kparse reads up to {}", *version, baseline_version);
+    return format_text("the baseline has format version {}, and this kparse reads up to {}", *version, baseline_version);
   const auto findings = root.FindMember("findings");
   if (findings == root.MemberEnd() || !findings->value.IsArray()) return "not a lint baseline: it has no 'findings' list";
   for (const rapidjson::Value& f : findings->value.GetArray()) {
@@ -175,7 +175,7 @@ std::string baseline_text(std::span<const Finding> findings) {
     const Finding*& entry = sorted[fingerprint(f)];
     if (!entry || (is_harmless(*entry) && !is_harmless(f))) entry = &f;
   }
-  std::string text = fmt::format("{{\"schemaVersion\":{},\"kparse\":\"{}\",\"findings\":[", baseline_version, KPARSE_VERSION_STRING);
+  std::string text = format_text("{{\"schemaVersion\":{},\"kparse\":\"{}\",\"findings\":[", baseline_version, KPARSE_VERSION_STRING);
   bool first = true;
   for (const auto& [key, f] : sorted) {
     text += first ? "\n" : ",\n";

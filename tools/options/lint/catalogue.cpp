@@ -3,11 +3,10 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "analysis/findings/findings_out.h"
 #include "analysis/render/reflow.h"
 #include "analysis/render/table.h"
+#include "base/support/format.h"
 
 namespace kparse::findings {
 namespace {
@@ -20,21 +19,21 @@ constexpr std::size_t narrowest_condition = 60;
 std::size_t prose_width(std::size_t terminal) { return terminal == 0 ? analysis::text_width : std::min(terminal, analysis::text_width); }
 
 void print_guarantees(cli::FileOutput& out, const analysis::Painter& paint, const lint::GuaranteeTable& table, std::size_t width) {
-  out.print("\n  {}\n", paint(Style::bold, fmt::format("Guarantees about {}", table.subject)));
+  out.print("\n  {}\n", paint(Style::bold, format_text("Guarantees about {}", table.subject)));
   std::size_t indent = 0;
   for (const auto* row : table.rows) indent = std::max(indent, row->cause.size() + 4);
   const bool side_by_side = width >= indent + narrowest_condition;
   for (const auto* row : table.rows) {
-    const std::string text = fmt::format("{} ({})", guarantee_text(*row), row->source);
-    out.write(side_by_side ? analysis::hanging(fmt::format("  {:{}}", row->cause, indent - 2), text, indent, width)
-                           : fmt::format("  {}\n{}", row->cause, analysis::hanging("    ", text, 4, width)));
+    const std::string text = format_text("{} ({})", guarantee_text(*row), row->source);
+    out.write(side_by_side ? analysis::hanging(format_text("  {:{}}", row->cause, indent - 2), text, indent, width)
+                           : format_text("  {}\n{}", row->cause, analysis::hanging("    ", text, 4, width)));
   }
 }
 
 }  // namespace
 
 std::string guarantee_text(const model::Guarantee& row) {
-  return fmt::format("{}{}{}{}{}", row.text, row.excuses == 0 ? "" : "; legal if ", model::excuses_text(row.excuses),
+  return format_text("{}{}{}{}{}", row.text, row.excuses == 0 ? "" : "; legal if ", model::excuses_text(row.excuses),
                      row.redpanda.empty() ? "" : "; Redpanda departs from this ", row.redpanda);
 }
 
@@ -50,11 +49,11 @@ std::vector<std::string_view> sources_of(const RuleInfo& rule) {
 
 std::string value_text(const RuleOption& option) {
   // Numbers as people write them: no exponent, no useless zeros.
-  std::string text = fmt::format("{:.6f}", option.value);
+  std::string text = format_text("{:.6f}", option.value);
   text.erase(text.find_last_not_of('0') + 1);
   if (text.back() == '.') text.pop_back();
   if (text == "1" && option.unit == "hours") return "1 hour";
-  return option.unit.empty() ? text : fmt::format("{} {}", text, option.unit);
+  return option.unit.empty() ? text : format_text("{} {}", text, option.unit);
 }
 
 std::string_view scope_text(const RuleInfo& rule) { return rule.scope == RuleScope::frame ? "message" : name_of(rule.scope); }
@@ -65,7 +64,7 @@ void print_rules(cli::FileOutput& out, const analysis::Painter& paint, Rules rul
   for (const RuleInfo* r : rules) id = std::max(id, r->id.size());
   const bool side_by_side = width >= id + 11 + narrowest_condition;
   for (const RuleInfo* r : rules) {
-    const std::string head = fmt::format("{}{}  {}", paint(Style::bold, r->id), std::string(id - r->id.size(), ' '),
+    const std::string head = format_text("{}{}  {}", paint(Style::bold, r->id), std::string(id - r->id.size(), ' '),
                                          paint(style_of(r->severity), name_of(r->severity)));
     out.write(side_by_side ? analysis::hanging(head + std::string(9 - name_of(r->severity).size(), ' '), r->condition, id + 11, width)
                            : head + '\n' + analysis::hanging("    ", r->condition, 4, width));
@@ -76,7 +75,7 @@ void print_rules(cli::FileOutput& out, const analysis::Painter& paint, Rules rul
 void print_rule(cli::FileOutput& out, const analysis::Painter& paint, const RuleInfo& rule, std::size_t width) {
   const auto part = [&](std::string_view name, std::string_view text) {
     if (text.empty()) return;
-    out.write(analysis::hanging(fmt::format("  {}{}", paint(Style::dim, name), std::string(9 - name.size(), ' ')), text, 11,
+    out.write(analysis::hanging(format_text("  {}{}", paint(Style::dim, name), std::string(9 - name.size(), ' ')), text, 11,
                                 prose_width(width)));
   };
   out.print("{}  {}\n", paint(Style::bold, rule.id), paint(style_of(rule.severity), name_of(rule.severity)));
@@ -86,10 +85,10 @@ void print_rule(cli::FileOutput& out, const analysis::Painter& paint, const Rule
   part("to do", analysis::for_any_client(rule.fix));
   for (const RuleOption& option : rule.options)
     part(&option == rule.options.data() ? "options" : "",
-         fmt::format("{}.{} = {}: {}", rule.id, option.name, value_text(option), option.meaning));
+         format_text("{}.{} = {}: {}", rule.id, option.name, value_text(option), option.meaning));
   std::string instead;
-  for (const std::string_view id : rule.instead) instead += fmt::format("{}{}", instead.empty() ? "" : ", ", id);
-  part("unless", instead.empty() ? std::string() : fmt::format("A more specific rule reports the problem: {}.", instead));
+  for (const std::string_view id : rule.instead) instead += format_text("{}{}", instead.empty() ? "" : ", ", id);
+  part("unless", instead.empty() ? std::string() : format_text("A more specific rule reports the problem: {}.", instead));
   part("note", rule.healthy ? "This can also occur in healthy traffic." : "");
   part("scope", scope_text(rule));
   part("sources", rule.sources);

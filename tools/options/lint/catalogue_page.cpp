@@ -2,8 +2,7 @@
 #include <algorithm>
 #include <cctype>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "options/lint/catalogue.h"
 #include "analysis/findings/findings_out.h"
 #include "analysis/render/reflow.h"
@@ -33,20 +32,20 @@ std::string more_specific_rules(const RuleInfo& rule, Rules rules) {
   const RuleInfo* first =
       *std::ranges::find_if(rules, [&](const RuleInfo* r) { return std::ranges::equal(r->instead, rule.instead); });
   if (first != &rule && rule.instead.size() > longest_repeated)
-    return fmt::format("see the list under [{}](#{})", first->id, anchor(first->id));
+    return format_text("see the list under [{}](#{})", first->id, anchor(first->id));
 
   std::string ids;
   for (const std::string_view id : rule.instead)
-    ids += fmt::format("{}[{}](#{})", ids.empty() ? "" : ", ", id, anchor(id));
+    ids += format_text("{}[{}](#{})", ids.empty() ? "" : ", ", id, anchor(id));
   return ids;
 }
 
 std::string guarantee_tables(const RuleInfo& rule) {
   std::string text;
   for (const lint::GuaranteeTable& table : lint::guarantees_of(rule)) {
-    text += fmt::format("\n| cause | guarantee about {} | source in Apache Kafka |\n|---|---|---|\n", table.subject);
+    text += format_text("\n| cause | guarantee about {} | source in Apache Kafka |\n|---|---|---|\n", table.subject);
     for (const auto* row : table.rows)
-      text += fmt::format("| `{}` | {} | {} |\n", row->cause, escaped(guarantee_text(*row)), escaped(row->source));
+      text += format_text("| `{}` | {} | {} |\n", row->cause, escaped(guarantee_text(*row)), escaped(row->source));
   }
   return text;
 }
@@ -68,26 +67,26 @@ std::string rules_page(Rules rules) {
     std::string list;
     for (const RuleInfo* r : rules)
       if (r->severity == severity)
-        list += fmt::format("{}[{}](#{})", list.empty() ? "" : ", ", r->id.substr(3), anchor(r->id));
-    if (!list.empty()) page += analysis::hanging(fmt::format("**{}** ", name_of(severity)), list, 0, 120) + "\n";
+        list += format_text("{}[{}](#{})", list.empty() ? "" : ", ", r->id.substr(3), anchor(r->id));
+    if (!list.empty()) page += analysis::hanging(format_text("**{}** ", name_of(severity)), list, 0, 120) + "\n";
   }
   for (const RuleInfo* r : rules) {
-    page += fmt::format("## {}\n\n**{}**, per {}{}. ", r->id, name_of(r->severity), scope_text(*r),
+    page += format_text("## {}\n\n**{}**, per {}{}. ", r->id, name_of(r->severity), scope_text(*r),
                         r->healthy ? "; can occur in healthy traffic" : "");
     page += analysis::hanging({}, escaped(r->condition), 0, 120);
-    page += fmt::format("\n> {}\n\n", escaped(r->example));
+    page += format_text("\n> {}\n\n", escaped(r->example));
     page += analysis::hanging("**Why:** ", escaped(analysis::for_any_client(r->why)), 0, 120) + "\n";
     page += analysis::hanging("**To do:** ", escaped(analysis::for_any_client(r->fix)), 0, 120);
     page += guarantee_tables(*r);
     if (!r->options.empty()) {
       page += "\n| option | default | meaning |\n|---|---|---|\n";
       for (const RuleOption& o : r->options)
-        page += fmt::format("| `{}.{}` | {} | {} |\n", r->id, o.name, value_text(o), escaped(o.meaning));
+        page += format_text("| `{}.{}` | {} | {} |\n", r->id, o.name, value_text(o), escaped(o.meaning));
     }
     if (!r->instead.empty()) {
       const std::string ids = more_specific_rules(*r, rules);
       page +=
-          "\n" + analysis::hanging({}, fmt::format("Not reported if a more specific rule applies: {}.", ids), 0, 120);
+          "\n" + analysis::hanging({}, format_text("Not reported if a more specific rule applies: {}.", ids), 0, 120);
     }
     page += '\n';
   }

@@ -6,7 +6,6 @@
 #define TOML_ASSERT(expr) static_assert(true)
 #define TOML_HEADER_ONLY 1
 #define TOML_ENABLE_FORMATTERS 0
-#include <fmt/format.h>
 #if __has_include(<toml++/toml.hpp>)  // since 3.4
 #include <toml++/impl/preprocessor.hpp>
 #else
@@ -24,6 +23,7 @@
 #define TOML_UNREACHABLE __builtin_unreachable()
 #include <toml++/toml.h>
 
+#include "base/support/format.h"
 #include "protocol/schema/releases.h"
 #include "options/lint/settings.h"
 #include "platform/files.h"
@@ -67,24 +67,24 @@ class Reader {
       if (const auto text = string(key, value)) {
         to_.baseline = platform::join(platform::parent_of(to_.file), *text);
         if (text->find_first_of("\b\t\n\f\r") != std::string::npos && !platform::exists(to_.baseline))
-          fail(value, fmt::format("baseline has a control character; {}", backslash_hint));
+          fail(value, format_text("baseline has a control character; {}", backslash_hint));
       }
     } else if (key == "fail-on") {
       if (const auto text = string(key, value)) {
         const auto parsed = parse_fail_on(*text);
-        if (!parsed) return fail(value, fmt::format("fail-on: invalid severity '{}' (expected error, warning, notice, info or never)", *text));
+        if (!parsed) return fail(value, format_text("fail-on: invalid severity '{}' (expected error, warning, notice, info or never)", *text));
         to_.fail_on = *parsed;
       }
     } else if (key == "audit") {
       audit(value);
     } else {
-      fail(value, fmt::format("unknown key '{}' (expected select, ignore, set, compacted, baseline, fail-on or audit)", key));
+      fail(value, format_text("unknown key '{}' (expected select, ignore, set, compacted, baseline, fail-on or audit)", key));
     }
   }
 
   std::optional<std::string> string(std::string_view key, const toml::node& value) {
     if (const auto* text = value.as_string()) return url::shown_argument(text->get());
-    fail(value, fmt::format("{} must be a quoted string", key));
+    fail(value, format_text("{} must be a quoted string", key));
     return std::nullopt;
   }
 
@@ -93,10 +93,10 @@ class Reader {
   void strings(std::string_view key, const toml::node& value, F each) {
     if (const auto* text = value.as_string()) return each(url::shown_argument(text->get()), value);
     const auto* list = value.as_array();
-    if (!list) return fail(value, fmt::format("{} must be a list of quoted strings", key));
+    if (!list) return fail(value, format_text("{} must be a list of quoted strings", key));
     for (const toml::node& item : *list) {
       const auto* text = item.as_string();
-      if (!text) return fail(item, fmt::format("{} must be a list of quoted strings", key));
+      if (!text) return fail(item, format_text("{} must be a list of quoted strings", key));
       each(url::shown_argument(text->get()), item);
     }
   }
@@ -116,7 +116,7 @@ class Reader {
     if (!table) return fail(value, "set must be a table of RULE.option = value");
     for (const auto& [key, node] : *table) {
       if (const auto* options = node.as_table()) {
-        for (const auto& [option, number] : *options) setting(fmt::format("{}.{}", key.str(), option.str()), number);
+        for (const auto& [option, number] : *options) setting(format_text("{}.{}", key.str(), option.str()), number);
       } else {
         setting(std::string(key.str()), node);
       }
@@ -125,8 +125,8 @@ class Reader {
 
   void setting(const std::string& name, const toml::node& node) {
     const std::optional<double> value = node.value<double>();
-    if (!value || !std::isfinite(*value) || *value < 0) return fail(node, fmt::format("{} must be a number, 0 or more", name));
-    if (std::string wrong = add_setting(to_.lint, fmt::format("{}={}", name, *value)); !wrong.empty())
+    if (!value || !std::isfinite(*value) || *value < 0) return fail(node, format_text("{} must be a number, 0 or more", name));
+    if (std::string wrong = add_setting(to_.lint, format_text("{}={}", name, decimal_text(*value))); !wrong.empty())
       fail(node, std::move(wrong));
   }
 
@@ -137,16 +137,16 @@ class Reader {
       if (key == "target") {
         const auto text = string("target", node);
         if (!text) return;
-        if (!find_release(*text)) return fail(node, fmt::format("audit: unknown Kafka release '{}'", *text));
+        if (!find_release(*text)) return fail(node, format_text("audit: unknown Kafka release '{}'", *text));
         to_.audit_target = *text;
       } else if (key == "fail-on") {
         const auto text = string("fail-on", node);
         if (!text) return;
         if (*text != "refused" && *text != "unknown" && *text != "never")
-          return fail(node, fmt::format("audit: fail-on: invalid value '{}' (expected refused, unknown or never)", *text));
+          return fail(node, format_text("audit: fail-on: invalid value '{}' (expected refused, unknown or never)", *text));
         to_.audit_fail_on = *text;
       } else {
-        return fail(node, fmt::format("audit: unknown key '{}' (expected target or fail-on)", key.str()));
+        return fail(node, format_text("audit: unknown key '{}' (expected target or fail-on)", key.str()));
       }
     }
   }
@@ -178,7 +178,7 @@ ConfigError read_config(const std::string& file, Config& config) {
   } catch (const toml::parse_error& error) {
     std::string message(error.description());
     if (message.find("escape sequence") != std::string::npos || message.find("unicode scalar") != std::string::npos)
-      message += fmt::format("; {}", backslash_hint);
+      message += format_text("; {}", backslash_hint);
     return {message, static_cast<int>(error.source().begin.line)};
   }
 }

@@ -4,10 +4,8 @@
 #include <charconv>
 #include <cmath>
 
-#include <fast_float/fast_float.h>
-
-#include <fmt/format.h>
-
+#include "base/support/format.h"
+#include "base/wire/parse_double.h"
 
 namespace kparse::findings {
 
@@ -27,13 +25,13 @@ std::optional<FailOn> parse_fail_on(std::string_view text) noexcept {
 std::string add_setting(LintOptions& options, std::string_view text) {
   const std::size_t equals = text.find('=');
   if (equals == std::string_view::npos || text.substr(0, equals).find('.') == std::string_view::npos)
-    return fmt::format("'{}' is not of the form RULE.option=value", text);
+    return format_text("'{}' is not of the form RULE.option=value", text);
   const std::string_view name = text.substr(0, equals), number = text.substr(equals + 1);
   double value = 0;
-  const auto [end, error] = fast_float::from_chars(number.data(), number.data() + number.size(), value);
+  const auto [end, error] = parse_double(number.data(), number.data() + number.size(), value);
   if (error != std::errc{} || end != number.data() + number.size())
-    return fmt::format("'{}' is not a number: {}", number, text);
-  if (!std::isfinite(value) || value < 0) return fmt::format("'{}' is not a valid threshold (expected a number, 0 or more): {}", number, text);
+    return format_text("'{}' is not a number: {}", number, text);
+  if (!std::isfinite(value) || value < 0) return format_text("'{}' is not a valid threshold (expected a number, 0 or more): {}", number, text);
   LintOptions alone;
   alone.set.emplace(name, value);
   if (std::string wrong = wrong_with(alone); !wrong.empty()) return wrong;

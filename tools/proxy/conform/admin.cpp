@@ -11,8 +11,7 @@
 #include <mutex>
 #include <thread>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "kparse/api_key.h"
 #include "kparse/builder.h"
 #include "kparse/record_walk.h"
@@ -116,7 +115,7 @@ class Admin::Impl final : private cli::PacketSink {
     exchange(request, to);
     if (const std::string_view name = error_name(error()); error() != 0 && name != "REQUEST_TIMED_OUT") {
       created_.clear();
-      throw Obstacle(fmt::format("cannot create the topic {}: {}", topic, error_text()));
+      throw Obstacle(format_text("cannot create the topic {}: {}", topic, error_text()));
     }
     (void)read(topic);
   }
@@ -142,11 +141,11 @@ class Admin::Impl final : private cli::PacketSink {
       if (sink.next > from) continue;
       const auto known = std::ranges::find(errors(), error(), &ErrorName::code);
       if (Clock::now() >= deadline || (error() != 0 && (known == errors().end() || !known->retriable)))
-        throw Obstacle(fmt::format("cannot read the topic {}: {}", topic,
+        throw Obstacle(format_text("cannot read the topic {}: {}", topic,
                                    error() != 0 ? error_text() : "its leader does not deliver it"));
       std::this_thread::sleep_for(std::chrono::milliseconds(50));
     }
-    throw Obstacle(fmt::format("the topic {} has more than {} records", topic, most_records));
+    throw Obstacle(format_text("the topic {} has more than {} records", topic, most_records));
   }
 
   void delete_created() {
@@ -160,7 +159,7 @@ class Admin::Impl final : private cli::PacketSink {
       if (error() != 0 && error_name(error()) != "UNKNOWN_TOPIC_OR_PARTITION") throw Obstacle(error_text());
     } catch (const Obstacle& obstacle) {
       throw Obstacle(
-          fmt::format("cannot delete the topic {}, which is left on the broker: {}", topic, obstacle.what()));
+          format_text("cannot delete the topic {}, which is left on the broker: {}", topic, obstacle.what()));
     }
   }
 
@@ -198,8 +197,8 @@ class Admin::Impl final : private cli::PacketSink {
   }
   [[nodiscard]] std::string error_text() const {
     const std::string_view name = error_name(error()), message = text_of("errorMessage");
-    return (name.empty() ? fmt::format("error {}", error()) : std::string(name)) +
-           (message.empty() ? "" : fmt::format(" ({})", message));
+    return (name.empty() ? format_text("error {}", error()) : std::string(name)) +
+           (message.empty() ? "" : format_text(" ({})", message));
   }
 
   /// In the broker's highest version up to `newest`. Later ones name topics by their ids, or add nothing of use here.
@@ -215,7 +214,7 @@ class Admin::Impl final : private cli::PacketSink {
     api_ = find_api(key);
     const auto found = offered_.find(key);
     if (found == offered_.end() || found->second.first > newest)
-      throw Obstacle(fmt::format("the broker does not offer {} in a version up to {}", api_->name, newest));
+      throw Obstacle(format_text("the broker does not offer {} in a version up to {}", api_->name, newest));
     version_ = static_cast<int>(std::clamp<std::int64_t>(found->second.second, 0, newest));
     return {api_->request->name, version_};
   }
@@ -237,11 +236,11 @@ class Admin::Impl final : private cli::PacketSink {
     const std::lock_guard lock(mutex_);
     if (!last_note_.empty()) throw Obstacle(std::exchange(last_note_, ""));
     if (!socket.connected) throw Obstacle("the broker refuses connections");
-    if (received) throw Obstacle(fmt::format("the broker's {} response cannot be decoded", api_->name));
+    if (received) throw Obstacle(format_text("the broker's {} response cannot be decoded", api_->name));
     if (Clock::now() >= deadline)
-      throw Obstacle(fmt::format("the broker did not respond to {} within {} s", api_->name, broker_patience.count()));
+      throw Obstacle(format_text("the broker did not respond to {} within {} s", api_->name, broker_patience.count()));
     throw Obstacle(
-        fmt::format("the broker closed the connection in place of a {} response. Does this listener need {}?",
+        format_text("the broker closed the connection in place of a {} response. Does this listener need {}?",
                     api_->name, offered_.empty() ? "TLS" : "SASL, which conform lacks"));
   }
 

@@ -3,7 +3,7 @@
 
 #include <cstring>
 
-#include <fmt/format.h>
+#include "base/support/format.h"
 
 namespace kparse::conform {
 namespace {
@@ -31,7 +31,7 @@ class Judge {
       const std::optional<std::size_t> record = record_number(value, results_.count());
       if (!record)
         return break_contract(
-            fmt::format("The topic has the value '{}', but values must be the numbers 0 to {} as text.",
+            format_text("The topic has the value '{}', but values must be the numbers 0 to {} as text.",
                         value.substr(0, 40), results_.count() - 1));
       if (++copies_[*record] == 1 && *record < highest) late.insert(*record);
       highest = std::max(highest, *record);
@@ -63,16 +63,16 @@ class Judge {
           evidence_.fault_applied ? "no-recovery"
           : crashed               ? "crashed"
                                   : "contract",
-          "No result for {}.", missing, fmt::format(" The client {}.{}{}", ending(), other_line(), no_connection()));
+          "No result for {}.", missing, format_text(" The client {}.{}{}", ending(), other_line(), no_connection()));
     } else if (crashed || evidence_.ending.kind != Ending::Kind::exited || evidence_.ending.number != 0) {
       (crashed ? outcome.failures : outcome.observations)
-          .push_back({crashed ? "crashed" : "exit", fmt::format("After its last result, the client {}.", ending())});
+          .push_back({crashed ? "crashed" : "exit", format_text("After its last result, the client {}.", ending())});
     }
     if (errors.empty()) return;
     const std::size_t last = results_.count() - 1;
     const bool last_failed = errors.contains(last) && !is_last_too_early();
     const std::string& reason = results_.reason(last_failed ? last : *errors.begin());
-    const std::string said = reason.empty() ? "" : fmt::format(" The client said '{}'.", reason);
+    const std::string said = reason.empty() ? "" : format_text(" The client said '{}'.", reason);
     if (!evidence_.fault_applied) {
       outcome.is_usable = false;
       add(outcome.failures, "failed", "Failed without a fault: {}.", errors, said + no_connection());
@@ -94,7 +94,7 @@ class Judge {
     if (outcome.scenario->fault.empty() || (!evidence_.fault_applied && !outcome.is_usable)) return;
     if (!evidence_.fault_applied)
       return doubt(requests < faulted_request
-                       ? fmt::format("The fault never applied: it needs {} Produce requests, and the client sent {}. "
+                       ? format_text("The fault never applied: it needs {} Produce requests, and the client sent {}. "
                                      "Send the records 50 ms apart, or raise --count.",
                                      faulted_request, requests)
                        : "The fault had no effect on this client's Produce request.");
@@ -130,10 +130,10 @@ class Judge {
   }
 
   /// Does nothing without records.
-  void add(std::vector<Note>& notes, std::string_view kind, fmt::format_string<std::string> sentence,
-           const Records& records, const std::string& more = "") const {
+  void add(std::vector<Note>& notes, std::string_view kind, FormatString<std::string> sentence, const Records& records,
+           const std::string& more = "") const {
     if (records.empty()) return;
-    Note& note = notes.emplace_back(Note{kind, fmt::format(sentence, numbered("record", records)) + more, records});
+    Note& note = notes.emplace_back(Note{kind, format_text(sentence, numbered("record", records)) + more, records});
     for (const auto& [record, packets] : traffic_.packets)
       if (records.contains(record)) note.packets.insert(packets.begin(), packets.end());
     if (note.packets.empty() && evidence_.fault_applied) note.packets = {traffic_.faulted_packet};
@@ -146,11 +146,11 @@ class Judge {
 
   [[nodiscard]] std::string ending() const {
     const auto [kind, number] = evidence_.ending;
-    if (kind == Ending::Kind::exited) return fmt::format("exited with status {}", number);
-    if (kind == Ending::Kind::signal) return fmt::format("died of signal {} ({})", number, ::strsignal(number));
+    if (kind == Ending::Kind::exited) return format_text("exited with status {}", number);
+    if (kind == Ending::Kind::signal) return format_text("died of signal {} ({})", number, ::strsignal(number));
     if (kind == Ending::Kind::flooded) return "was ended, because it printed too much";
     if (results_.complete()) return "did not exit, and was ended";
-    return fmt::format("was ended after {} s without a result", number);
+    return format_text("was ended after {} s without a result", number);
   }
 
   [[nodiscard]] std::string no_connection() const {
@@ -161,12 +161,12 @@ class Judge {
   [[nodiscard]] std::string other_line() const {
     const Ending& ending = evidence_.ending;
     if (ending.kind == Ending::Kind::exited && ending.number != 0 && !evidence_.last_error_line.empty())
-      return fmt::format(" Its standard error ends with '{}'.", evidence_.last_error_line);
+      return format_text(" Its standard error ends with '{}'.", evidence_.last_error_line);
     if (outcome.acknowledged + outcome.failed > 0) return "";
     if (!evidence_.connected && results_.other_line.empty()) return "";
     return results_.other_line.empty()
                ? " It printed no line; is its output flushed?"
-               : fmt::format(" It printed '{}', but results are 'ok N' or 'error N'.", results_.other_line);
+               : format_text(" It printed '{}', but results are 'ok N' or 'error N'.", results_.other_line);
   }
 
   const Evidence& evidence_;

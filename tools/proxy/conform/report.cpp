@@ -3,11 +3,9 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "analysis/render/table.h"
 #include "analysis/render/text.h"
+#include "base/support/format.h"
 
 namespace kparse::conform {
 namespace {
@@ -20,7 +18,7 @@ const std::vector<Note>& reasons_of(const Outcome& outcome) {
 
 std::string sentence_of(const Note& note) {
   return printable(note.message) +
-         (note.packets.empty() ? "" : fmt::format(" See {}.", numbered("packet", note.packets)));
+         (note.packets.empty() ? "" : format_text(" See {}.", numbered("packet", note.packets)));
 }
 
 std::string first_sentence(const std::string& message) {
@@ -35,7 +33,7 @@ std::string summary_of(const Outcome& outcome) {
     if (std::ranges::find(parts, note.kind) == parts.end()) parts.emplace_back(note.kind);
   for (const Note& note : outcome.observations)
     if (outcome.verdict() == Verdict::pass) parts.push_back(first_sentence(note.message));
-  return fmt::format("{}", fmt::join(parts, outcome.verdict() == Verdict::pass ? " " : ", "));
+  return join_text(parts, outcome.verdict() == Verdict::pass ? " " : ", ");
 }
 
 std::size_t count_of(const Run& run, Verdict verdict) {

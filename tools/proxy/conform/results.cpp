@@ -3,8 +3,7 @@
 
 #include <charconv>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "process/words.h"
 
 namespace kparse::conform {
@@ -45,8 +44,8 @@ void Results::read_line(std::string_view line) {
     reasons_[*record] = trimmed(rest, " \t:");
     ++known_;
   } else if (contradiction.empty()) {
-    contradiction = record ? fmt::format("The client gave record {} a second result: '{}'.", *record, line)
-                           : fmt::format("The client printed '{}', but the records are 0 to {}.", line, count() - 1);
+    contradiction = record ? format_text("The client gave record {} a second result: '{}'.", *record, line)
+                           : format_text("The client printed '{}', but the records are 0 to {}.", line, count() - 1);
   }
 }
 

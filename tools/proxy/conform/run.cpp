@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "proxy/conform/run.h"
 
+#include <array>
 #include <csignal>
+#include <ctime>
 #include <filesystem>
 #include <random>
 
-#include <fmt/chrono.h>
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "live/recorder.h"
 #include "proxy/bounds.h"
 #include "proxy/conform/admin.h"
@@ -52,7 +52,7 @@ std::string because_of(const std::string& error) { return "kparse had an error: 
 
 void add_not_run(const RunOptions& options, const std::string& why, Run& result) {
   const std::string message =
-      fmt::format("Not run, because {}{}", why, why.ends_with('?') || why.ends_with('.') ? "" : ".");
+      format_text("Not run, because {}{}", why, why.ends_with('?') || why.ends_with('.') ? "" : ".");
   for (std::size_t i = result.outcomes.size(); i < options.scenarios.size(); ++i)
     result.outcomes.push_back({.scenario = options.scenarios[i], .doubts = {{"not-run", message}}});
 }
@@ -62,7 +62,7 @@ class Runner {
   Runner(const RunOptions& options, cli::Diagnostics& diagnostics)
       : options_(options),
         diagnostics_(diagnostics),
-        topics_(fmt::format("{}{:08x}-", options.topic_prefix, std::random_device()())) {}
+        topics_(format_text("{}{:08x}-", options.topic_prefix, std::random_device()())) {}
 
   void run(Run& result) {
     std::string why_not;
@@ -94,14 +94,16 @@ class Runner {
     const std::time_t now = std::time(nullptr);
     std::tm local{};
     localtime_r(&now, &local);
-    const fs::path name = fs::path(options_.folder) / fmt::format("{:%Y%m%d-%H%M%S}", local);
+    std::array<char, sizeof "YYYYmmdd-HHMMSS"> stamp{};
+    std::strftime(stamp.data(), stamp.size(), "%Y%m%d-%H%M%S", &local);
+    const fs::path name = fs::path(options_.folder) / stamp.data();
     std::error_code error;
     fs::create_directories(options_.folder, error);
     for (int number = 1; !error && folder_.empty(); ++number) {
-      const fs::path path = number == 1 ? name.string() : fmt::format("{}-{}", name.string(), number);
+      const fs::path path = number == 1 ? name.string() : format_text("{}-{}", name.string(), number);
       if (fs::create_directory(path, error)) folder_ = path;
     }
-    if (error) throw Obstacle(fmt::format("cannot create a folder in {}: {}", options_.folder, error.message()));
+    if (error) throw Obstacle(format_text("cannot create a folder in {}: {}", options_.folder, error.message()));
   }
 
   /// Returns why it ended early.
@@ -113,7 +115,7 @@ class Runner {
     admin.delete_created();
     for (const Scenario* const scenario : options_.scenarios) {
       check_interrupt();
-      diagnostics_.warning("", fmt::format("[{}/{}] {}: {}", result.outcomes.size() + 1, options_.scenarios.size(),
+      diagnostics_.warning("", format_text("[{}/{}] {}: {}", result.outcomes.size() + 1, options_.scenarios.size(),
                                            scenario->name, scenario->what));
       const Outcome& outcome = result.outcomes.emplace_back(run_scenario(*scenario, admin));
       admin.delete_created();
@@ -152,7 +154,7 @@ class Runner {
     constexpr std::chrono::seconds exit_timeout(5);
     proxy::ServerOptions settings = options_.server;
     if (!scenario.fault.empty())
-      if (const auto wrong = parse_fault_rule(fmt::format("api=Produce,nth={},{}", faulted_request, scenario.fault),
+      if (const auto wrong = parse_fault_rule(format_text("api=Produce,nth={},{}", faulted_request, scenario.fault),
                                               settings.faults.emplace_back()))
         throw Obstacle(wrong->message);
     const std::unique_ptr<proxy::Server> server = make_server(settings);

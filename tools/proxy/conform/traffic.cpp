@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "proxy/conform/traffic.h"
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "kparse/analysis.h"
 #include "kparse/api_key.h"
 #include "kparse/record_walk.h"
@@ -62,7 +61,7 @@ std::optional<Traffic> read_traffic(const std::string& recording, std::size_t co
     traffic.ignored_throttle = traffic.ignored_throttle || finding.rule->id == "KP-THROTTLE-IGNORED";
     if (!is_malformed_request(finding)) continue;
     Note& note =
-        traffic.malformed.emplace_back(Note{"malformed", fmt::format("{}: {}", finding.rule->id, finding.message)});
+        traffic.malformed.emplace_back(Note{"malformed", format_text("{}: {}", finding.rule->id, finding.message)});
     for (const Stamp& place : finding.places) note.packets.insert(place.packet);
   }
   return traffic;

@@ -5,11 +5,8 @@
 #include <charconv>
 #include <cmath>
 
-#include <fast_float/fast_float.h>
-
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
+#include "base/support/format.h"
+#include "base/wire/parse_double.h"
 
 namespace kparse::craft {
 
@@ -36,10 +33,10 @@ void Item::remove(std::size_t n) {
 }
 
 void Item::only(std::initializer_list<std::string_view> known, std::string_view of) const {
-  if (!is(Kind::map)) throw ScriptError(line, fmt::format("{} is a map of names and values", of));
+  if (!is(Kind::map)) throw ScriptError(line, format_text("{} is a map of names and values", of));
   for (std::size_t n = 0; n < names.size(); ++n)
     if (std::find(known.begin(), known.end(), names[n]) == known.end())
-      throw ScriptError(items[n].line, fmt::format("{} has no '{}': {}", of, names[n], fmt::join(known.begin(), known.end(), ", ")));
+      throw ScriptError(items[n].line, format_text("{} has no '{}': {}", of, names[n], join_text(known, ", ")));
 }
 
 Value ItemSource::value(const Item& i) noexcept {
@@ -98,7 +95,7 @@ int line_of(const Item& root, std::string_view path) noexcept {
 std::int64_t as_integer(const Item& i, std::int64_t low, std::int64_t high) {
   if (!i.is(Item::Kind::integer)) throw ScriptError(i.line, "a whole number is needed");
   if (i.integer < low || i.integer > high)
-    throw ScriptError(i.line, fmt::format("{} is not from {} to {}", i.integer, low, high));
+    throw ScriptError(i.line, format_text("{} is not from {} to {}", i.integer, low, high));
   return i.integer;
 }
 
@@ -126,7 +123,7 @@ std::int64_t as_duration(const Item& i) {
   if (i.is(Item::Kind::integer) && i.integer == 0) return 0;
   double v = -1;
   const char* const last = i.text.data() + i.text.size();
-  const auto [end, error] = fast_float::from_chars(i.text.data(), last, v);
+  const auto [end, error] = parse_double(i.text.data(), last, v);
   if (i.is(Item::Kind::text) && error == std::errc{})
     for (const auto& u : units)
       if (u.name == std::string_view(end, static_cast<std::size_t>(last - end)) && v >= 0 && v * u.ns < 9e17)

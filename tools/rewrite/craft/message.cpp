@@ -4,8 +4,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "rewrite/craft/base64.h"
 #include "rewrite/craft/yaml.h"
 
@@ -21,7 +20,7 @@ bool added_by_dump(std::string_view name) { return name.ends_with(".decoded"); }
 
 void MessageBuilder::message(const Message& m, int version, const Item& given, Writer& out) {
   if (!m.versions.has(version))
-    throw ScriptError(given.line, fmt::format("{} has no version {}: {} to {}", m.name, version, m.versions.lo, m.versions.hi));
+    throw ScriptError(given.line, format_text("{} has no version {}: {} to {}", m.name, version, m.versions.lo, m.versions.hi));
   Item body = given;
   if (body.is(Item::Kind::null)) body.kind = Item::Kind::map;
   complete(body, m.root, version, m.name);
@@ -30,11 +29,11 @@ void MessageBuilder::message(const Message& m, int version, const Item& given, W
   char path[512], reason[512];
   const std::string_view field = path_of(e.place, path);
   throw ScriptError(line_of(body, field),
-                    fmt::format("{} version {}: {}{}{}", m.name, version, field, field.empty() ? "" : ": ", message_of(e, reason)));
+                    format_text("{} version {}: {}{}{}", m.name, version, field, field.empty() ? "" : ": ", message_of(e, reason)));
 }
 
 void MessageBuilder::complete(Item& map, NodeId node, int version, std::string_view of) {
-  if (!map.is(Item::Kind::map)) throw ScriptError(map.line, fmt::format("{} is a map of names and values", of));
+  if (!map.is(Item::Kind::map)) throw ScriptError(map.line, format_text("{} is a map of names and values", of));
   std::vector<NodeId> fields;
   const NodeId end = static_cast<NodeId>(node + 1 + field(node).below);
   for (NodeId n = static_cast<NodeId>(node + 1); n < end; n = static_cast<NodeId>(n + 1 + field(n).below)) fields.push_back(n);
@@ -49,8 +48,8 @@ void MessageBuilder::complete(Item& map, NodeId node, int version, std::string_v
     if (f == fields.end()) {
       std::string known;
       for (const NodeId n : fields)
-        if (field(n).versions.has(version)) known += fmt::format("{}{}", known.empty() ? "" : ", ", field(n).name);
-      throw ScriptError(map.items[i].line, fmt::format("{} has no field '{}': {}", of, map.names[i], known));
+        if (field(n).versions.has(version)) known += format_text("{}{}", known.empty() ? "" : ", ", field(n).name);
+      throw ScriptError(map.items[i].line, format_text("{} has no field '{}': {}", of, map.names[i], known));
     }
     prepare(map.items[i], field(*f), *f, version);
   }
@@ -59,7 +58,7 @@ void MessageBuilder::complete(Item& map, NodeId node, int version, std::string_v
 void MessageBuilder::prepare(Item& value, const Field& f, NodeId node, int version) {
   if (value.is(Item::Kind::null)) return;
   if (!f.array) return element(value, f, node, version);
-  if (!value.is(Item::Kind::list)) throw ScriptError(value.line, fmt::format("{} is a list", f.name));
+  if (!value.is(Item::Kind::list)) throw ScriptError(value.line, format_text("{} is a list", f.name));
   for (Item& i : value.items) element(i, f, node, version);
 }
 
@@ -77,7 +76,7 @@ void MessageBuilder::element(Item& value, const Field& f, NodeId node, int versi
     const std::string b = bytes(value);
     value = Item::of_bytes({reinterpret_cast<const std::uint8_t*>(b.data()), b.size()}, line);
   } else if (!value.scalar()) {
-    throw ScriptError(value.line, fmt::format("{} is one value", f.name));
+    throw ScriptError(value.line, format_text("{} is one value", f.name));
   }
 }
 
@@ -86,7 +85,7 @@ std::string MessageBuilder::nested(const Item& i) {
   const Item *name = i.find("message"), *version = i.find("version"), *body = i.find("body");
   if (version == nullptr) throw ScriptError(i.line, "'version' is missing");
   const Message* m = find_message(as_text(*name));
-  if (m == nullptr) throw ScriptError(name->line, fmt::format("there is no message '{}'", name->text));
+  if (m == nullptr) throw ScriptError(name->line, format_text("there is no message '{}'", name->text));
   if (++depth_ > 8) throw ScriptError(i.line, "messages inside messages inside messages: too deep");
   Writer out;
   const std::int64_t v = as_integer(*version, 0, 32767);

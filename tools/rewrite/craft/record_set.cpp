@@ -4,8 +4,7 @@
 #include <deque>
 #include <limits>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "rewrite/craft/message.h"
 #include "rewrite/craft/yaml.h"
 #include "kparse/draft_headers.h"
@@ -40,7 +39,7 @@ void take(const Item& from, std::string_view name, bool& to) {
 Codec codec_of(const Item& i) {
   for (const Codec c : {Codec::none, Codec::gzip, Codec::snappy, Codec::lz4, Codec::zstd})
     if (name_of(c) == as_text(i)) return c;
-  throw ScriptError(i.line, fmt::format("'{}' is none of none, gzip, snappy, lz4, zstd", i.text));
+  throw ScriptError(i.line, format_text("'{}' is none of none, gzip, snappy, lz4, zstd", i.text));
 }
 
 void take_wrong(const Item& batch, WrongBatch& to, std::string& surplus, MessageBuilder& messages) {
@@ -161,7 +160,7 @@ void add_record(RecordWriter& writer, const Item& i, std::int64_t now, MessageBu
 void draft_batch(const Item& batch, const Item& profile_name, std::int64_t now, MessageBuilder& messages, Writer& out) {
   const auto profile = find_draft_profile(as_text(profile_name));
   if (!profile || *profile == DraftProfile::kip82_any)
-    throw ScriptError(profile_name.line, fmt::format("'{}' is no profile that can be written", profile_name.text));
+    throw ScriptError(profile_name.line, format_text("'{}' is no profile that can be written", profile_name.text));
   DraftForm form = DraftForm::messagepack;
   if (const Item* f = batch.find("draftIntegers")) {
     form = as_text(*f) == "tfile" ? DraftForm::tfile : f->text == "int32" ? DraftForm::int32 : DraftForm::messagepack;
@@ -192,7 +191,7 @@ void draft_batch(const Item& batch, const Item& profile_name, std::int64_t now, 
       for (const ReadHeader& h : read) headers.push_back({h.key, h.null ? Bytes{} : view(h.value)});
       written = write_draft_message(m, headers, *profile, form, out);
     }
-    if (!written) throw ScriptError(i.line, fmt::format("a message of {} can't carry this", name_of(*profile)));
+    if (!written) throw ScriptError(i.line, format_text("a message of {} can't carry this", name_of(*profile)));
   }
 }
 
@@ -260,7 +259,7 @@ void MessageBuilder::batch(const Item& i, Writer& out) {
   writer.begin(b);
   for (const Item& r : records->items) add_record(writer, r, b.magic == 0 ? -1 : now, *this);
   if (const Error e = writer.finish(scratch, out))
-    throw ScriptError(i.line, fmt::format("this batch can't be written: {}", name_of(e.code)));
+    throw ScriptError(i.line, format_text("this batch can't be written: {}", name_of(e.code)));
   if (pasted && b.codec != Codec::none) out.patch_be(start, outer);  // no checksum covers it
 }
 
@@ -281,7 +280,7 @@ std::string MessageBuilder::records(const Item& i) {
   for (const Item& b : batches->items) batch(b, out);
   if (!out.ok()) throw ScriptError(i.line, "not enough memory");
   if (truncate < 0 || static_cast<std::size_t>(truncate) > out.size())
-    throw ScriptError(i.line, fmt::format("truncate is from 0 to {}", out.size()));
+    throw ScriptError(i.line, format_text("truncate is from 0 to {}", out.size()));
   return std::string(kparse::text(out.view().first(out.size() - static_cast<std::size_t>(truncate))));
 }
 

@@ -2,9 +2,7 @@
 #include <algorithm>
 #include <limits>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
+#include "base/support/format.h"
 #include "rewrite/craft/message.h"
 #include "rewrite/craft/script.h"
 #include "rewrite/craft/time.h"
@@ -27,7 +25,7 @@ struct Settings {
 
 capture::Endpoint endpoint(const Item& i) {
   const auto e = capture::parse_endpoint(as_text(i));
-  if (!e) throw ScriptError(i.line, fmt::format("'{}' is no address and port: 10.0.0.1:9092, [2001:db8::1]:9092", i.text));
+  if (!e) throw ScriptError(i.line, format_text("'{}' is no address and port: 10.0.0.1:9092, [2001:db8::1]:9092", i.text));
   return *e;
 }
 
@@ -79,11 +77,11 @@ class StepReader {
     for (const std::string_view k : kinds) {
       const Item* found = i.find(k);
       if (found == nullptr || (k == "pause" && what != nullptr)) continue;
-      if (what != nullptr) throw ScriptError(i.line, fmt::format("a step is one of {}, not two", fmt::join(kinds, ", ")));
+      if (what != nullptr) throw ScriptError(i.line, format_text("a step is one of {}, not two", join_text(kinds, ", ")));
       what = found;
       kind = k;
     }
-    if (what == nullptr) throw ScriptError(i.line, fmt::format("a step is one of {}", fmt::join(kinds, ", ")));
+    if (what == nullptr) throw ScriptError(i.line, format_text("a step is one of {}", join_text(kinds, ", ")));
     Step s;
     s.after_ns = settings_.pause_ns;
     if (const Item* v = i.find("pause")) s.after_ns = as_duration(*v);
@@ -104,9 +102,9 @@ class StepReader {
             "took", "pipelined", "pause", "at"},
            "a request");
     const Api* api = name.is(Item::Kind::integer) ? find_api(static_cast<int>(name.integer)) : find_api(as_text(name));
-    if (api == nullptr) throw ScriptError(name.line, fmt::format("there is no API '{}'", name.text));
+    if (api == nullptr) throw ScriptError(name.line, format_text("there is no API '{}'", name.text));
     const Item* version = i.find("version");
-    if (version == nullptr) throw ScriptError(i.line, fmt::format("'version' is missing: {} has {} to {}", api->name, api->request->versions.lo, api->request->versions.hi));
+    if (version == nullptr) throw ScriptError(i.line, format_text("'version' is missing: {} has {} to {}", api->name, api->request->versions.lo, api->request->versions.hi));
     const int v = static_cast<int>(as_integer(*version, 0, 32767));
     std::int64_t correlation = next_id_;
     if (const Item* c = i.find("correlationId")) correlation = as_integer(*c, int32_low, int32_high);
@@ -145,7 +143,7 @@ class StepReader {
            : kind == "gap"   ? std::initializer_list<std::string_view>{"gap", "from", "pause", "at"}
            : kind == "window" ? std::initializer_list<std::string_view>{"window", "from", "pause", "at"}
                              : std::initializer_list<std::string_view>{"bytes", "from", "pause", "at"},
-           fmt::format("a step '{}'", kind));
+           format_text("a step '{}'", kind));
     if (const Item* from = i.find("from")) {
       s.send.from_client = as_text(*from) == "client";
       if (!s.send.from_client && from->text != "server") throw ScriptError(from->line, "from is client or server");
@@ -222,7 +220,7 @@ Script read_script(const std::string& text) {
   root.only(of_all, "a script");
   if (connections != nullptr)
     for (const std::string_view one : {"client", "begin", "handshake", "acks", "close", "closedBy", "steps"})
-      if (const Item* i = root.find(one)) throw ScriptError(i->line, fmt::format("with 'connections', '{}' belongs to one of them", one));
+      if (const Item* i = root.find(one)) throw ScriptError(i->line, format_text("with 'connections', '{}' belongs to one of them", one));
 
   const Item* start = root.find("start");
   script.start_ns = start != nullptr ? parse_start(as_text(*start), start->line) : 1767225600ll * 1'000'000'000;

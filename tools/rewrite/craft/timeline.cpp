@@ -7,6 +7,7 @@
 #include <optional>
 #include <random>
 
+#include "base/support/sort_rows.h"
 #include "capture/net/segment_writer.h"
 
 namespace kparse::craft {
@@ -109,7 +110,7 @@ class Talk {
 };
 
 void sort(std::vector<Draft>& all) {
-  std::stable_sort(all.begin(), all.end(), [](const Draft& a, const Draft& b) { return a.time_ns < b.time_ns; });
+  sort_rows(all, [](const Draft& a, const Draft& b) { return a.time_ns < b.time_ns; });
 }
 
 /// Sequence numbers and acknowledgements, in order of time.

@@ -7,12 +7,11 @@
 #include <sstream>
 #include <unordered_set>
 
-#include <fast_float/fast_float.h>
-
-#include <fmt/format.h>
 #include <yaml-cpp/eventhandler.h>
 #include <yaml-cpp/yaml.h>
 
+#include "base/support/format.h"
+#include "base/wire/parse_double.h"
 #include "process/words.h"
 #include "rewrite/craft/base64.h"
 #include "kparse/convert.h"
@@ -42,7 +41,7 @@ bool number(const std::string& t, Item& to) {
   }
   if (hex || (digits[0] != '.' && (digits[0] < '0' || digits[0] > '9'))) return false;
   double d = 0;
-  if (const auto [end, e] = fast_float::from_chars(digits.data(), last, d); e != std::errc{} || end != last || std::isinf(d))
+  if (const auto [end, e] = parse_double(digits.data(), last, d); e != std::errc{} || end != last || std::isinf(d))
     return false;
   to.kind = Item::Kind::real;
   to.real = negative ? -d : d;
@@ -70,14 +69,14 @@ void scalar(const YAML::Node& node, Item& to) {
       (void)number(t, to);
     }
   } else if (tag != "!" && tag != "tag:yaml.org,2002:str") {
-    throw ScriptError(to.line, fmt::format("the tag {} is not known: !hex and !!binary are", tag));
+    throw ScriptError(to.line, format_text("the tag {} is not known: !hex and !!binary are", tag));
   }
 }
 
 void convert(const YAML::Node& node, Item& to, int depth, std::size_t& count) {
   to.line = node.Mark().line + 1;
-  if (depth > max_depth) throw ScriptError(to.line, fmt::format("more than {} levels", max_depth));
-  if (++count > max_items) throw ScriptError(to.line, fmt::format("more than {} values", max_items));
+  if (depth > max_depth) throw ScriptError(to.line, format_text("more than {} levels", max_depth));
+  if (++count > max_items) throw ScriptError(to.line, format_text("more than {} values", max_items));
   switch (node.Type()) {
     case YAML::NodeType::Undefined:
     case YAML::NodeType::Null:
@@ -97,7 +96,7 @@ void convert(const YAML::Node& node, Item& to, int depth, std::size_t& count) {
     const int line = member.first.Mark().line + 1;
     if (!member.first.IsScalar()) throw ScriptError(line, "a name is needed before ':'");
     const std::string& name = member.first.Scalar();
-    if (!seen.insert(name).second) throw ScriptError(line, fmt::format("'{}' stands there twice", name));
+    if (!seen.insert(name).second) throw ScriptError(line, format_text("'{}' stands there twice", name));
     Item value;
     convert(member.second, value, depth + 1, count);
     if (value.line <= 0) value.line = line;
@@ -116,7 +115,7 @@ std::string join_surrogates(const std::string& json) {
   for (std::size_t i = 0; i < json.size(); ++i) {
     unsigned high = 0, low = 0;
     if (json[i] == '\\' && unit(i, high) && (high & 0xfc00) == 0xd800 && unit(i + 6, low) && (low & 0xfc00) == 0xdc00) {
-      out += fmt::format("\\U{:08x}", 0x10000 + ((high & 0x3ff) << 10) + (low & 0x3ff));
+      out += format_text("\\U{:08x}", 0x10000 + ((high & 0x3ff) << 10) + (low & 0x3ff));
       i += 11;
     } else {
       out += json[i];

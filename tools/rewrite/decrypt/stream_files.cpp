@@ -4,8 +4,7 @@
 #include <cerrno>
 #include <utility>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "platform/descriptors.h"
 #include "process/diagnostics.h"
 
@@ -15,7 +14,7 @@ namespace {
 constexpr std::size_t most_open = 64, most_waiting = 64u << 10;
 
 std::string stream_name(const std::string& folder, std::uint64_t key) {
-  return fmt::format("{}/{}-{}.bin", folder, key / 2, key % 2 == 0 ? "client" : "server");
+  return format_text("{}/{}-{}.bin", folder, key / 2, key % 2 == 0 ? "client" : "server");
 }
 
 /// Returns -1, and sets errno, if that fails. A file that cannot be made private keeps its content.
@@ -34,7 +33,7 @@ int open_private_and_empty(const std::string& path) {
 StreamFiles::~StreamFiles() { discard(); }
 
 void StreamFiles::fail(const std::string& name, int why) {
-  if (!failed_) diagnostics_.error(name, fmt::format("can't be written: {}", platform::error_text(why)));
+  if (!failed_) diagnostics_.error(name, format_text("can't be written: {}", platform::error_text(why)));
   failed_ = true;
 }
 

@@ -4,8 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "platform/addresses.h"
 
 namespace kparse::cli {
@@ -41,7 +40,7 @@ capture::Endpoint numbered_ipv6(std::uint32_t number) {
 /// An address of numbered_ipv6() with as many zeros as `length` needs, as far as that is possible.
 std::string ipv6_text(const capture::Endpoint& e, std::size_t length) {
   if (e.ip[12] != 0 || e.ip[13] != 0) return {};
-  const std::string last = fmt::format("{:x}", e.ip[14] << 8 | e.ip[15]);
+  const std::string last = format_text("{:x}", e.ip[14] << 8 | e.ip[15]);
   std::size_t extra = length - std::min(length, last.size() + 6);
   const bool full = extra >= 11;
   const std::size_t zero_groups = full ? 6 : extra / 2;

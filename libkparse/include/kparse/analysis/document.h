@@ -94,11 +94,8 @@ struct Document final : BlockVisitor {
   };
   std::vector<Section> sections;
 
-  void section(std::string_view id) override { sections.push_back({std::string(id), {}}); }
-  void block(const Block& block) override {
-    if (sections.empty()) sections.emplace_back();
-    sections.back().blocks.push_back(block);
-  }
+  void section(std::string_view id) override;
+  void block(const Block& block) override;
 };
 
 }  // namespace kparse::analysis

@@ -116,6 +116,13 @@ struct RunStats {
   /// The caller sets it if `stopped` is the usual end of an endless input. A check can then pass.
   bool stop_was_expected = false;
 
+  RunStats();
+  RunStats(const RunStats& other);
+  RunStats(RunStats&& other) noexcept;
+  RunStats& operator=(const RunStats& other);
+  RunStats& operator=(RunStats&& other) noexcept;
+  ~RunStats();
+
   /// No Kafka message reached the command, so an empty result proves nothing.
   [[nodiscard]] bool analysed_nothing() const noexcept { return connections.kafka == 0 || !unmatched.empty(); }
 };

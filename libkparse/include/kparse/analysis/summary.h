@@ -83,6 +83,13 @@ struct Summary {
   /// `incidents`, `details` and `infer_names`. All topics then count as those of one cluster.
   std::vector<std::string> cluster_ids = {};
 
+  Summary();
+  Summary(const Summary& other);
+  Summary(Summary&& other) noexcept;
+  Summary& operator=(const Summary& other);
+  Summary& operator=(Summary&& other) noexcept;
+  ~Summary();
+
   /// Adds the summary of other connections. If no connection is in both, the counts and percentiles are those of one
   /// run over all packets. Its inputs and connections are numbered after these, and its shards are appended.
   /// Both must come from the same analyzers, unless one is empty; otherwise the result is bad_argument and nothing

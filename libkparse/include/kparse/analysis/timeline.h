@@ -124,6 +124,13 @@ struct Timeline {
   std::set<std::pair<std::string, std::string>> internal_clients;        ///< Brokers' own client ids, with their hosts.
   std::vector<TableLimit> limits;
 
+  Timeline();
+  Timeline(const Timeline& other);
+  Timeline(Timeline&& other) noexcept;
+  Timeline& operator=(const Timeline& other);
+  Timeline& operator=(Timeline&& other) noexcept;
+  ~Timeline();
+
   [[nodiscard]] std::int64_t step_ns() const noexcept { return least_step_ns << doublings; }
   /// Calls f(buckets) for each Buckets<Counts> and Buckets<Sample> of `timeline`, which may be const.
   template <class Self, class F>

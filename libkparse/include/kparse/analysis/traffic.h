@@ -357,6 +357,13 @@ struct Traffic {
   Rows<TopicClientRow> topic_clients;
   Rows<ClientHeaderRow> client_headers;
 
+  Traffic();
+  Traffic(const Traffic& other);
+  Traffic(Traffic&& other) noexcept;
+  Traffic& operator=(const Traffic& other);
+  Traffic& operator=(Traffic&& other) noexcept;
+  ~Traffic();
+
   /// Adds the traffic of other connections, whose clusters must have the same numbers. Throws std::bad_alloc.
   void merge(Traffic&& other, std::uint64_t memory_budget = default_memory_budget);
 };

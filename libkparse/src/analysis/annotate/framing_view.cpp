@@ -4,8 +4,7 @@
 #include <new>
 #include <string_view>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "kparse/framing.h"
 #include "kparse/varint.h"
 
@@ -118,7 +117,7 @@ class PartRows final : public FramingVisitor {
       return content(payload_.subspan(part.offset), depth_, name);
     }
     if (part.kind == Part::xerial_block_length) {
-      rows_.group(depth_, fmt::format("block [{}]", blocks_++));
+      rows_.group(depth_, format_text("block [{}]", blocks_++));
       return rows_.field(own, depth_ + 1, name, std::to_string(part.value));
     }
     if (part.kind == Part::data && blocks_ > 0) return xerial_block(own);
@@ -126,7 +125,7 @@ class PartRows final : public FramingVisitor {
     if (part.kind == Part::snappy_size) return rows_.encoded(own, depth_, name, std::to_string(part.value), "varint");
     if (shows == PartLabel::Shows::name) return rows_.row(own, depth_, name);
     rows_.field(own, depth_, name,
-                shows == PartLabel::Shows::bits ? fmt::format("{:#x}", part.value) : std::to_string(part.value));
+                shows == PartLabel::Shows::bits ? format_text("{:#x}", part.value) : std::to_string(part.value));
   }
 
   /// It is a raw snappy block, which begins with its uncompressed length.
@@ -134,7 +133,7 @@ class PartRows final : public FramingVisitor {
     std::uint32_t length = 0;
     if (const std::uint8_t* const data = read_uvarint(block.data(), block.data() + block.size(), length)) {
       rows_.encoded(take_front(block, static_cast<std::size_t>(data - block.data())), depth_ + 1, "uncompressedLength",
-                    std::to_string(length), fmt::format("varint; the block starts at +{:04x}", decompressed_));
+                    std::to_string(length), format_text("varint; the block starts at +{:04x}", decompressed_));
       decompressed_ += length;
     }
     content(block, depth_ + 1, label_of_part(Part::data).name);
@@ -164,7 +163,7 @@ class PartRows final : public FramingVisitor {
 void annotate_framing(HexRows& rows, Codec codec, Bytes payload, std::size_t depth, CompressedData data,
                       std::uint64_t max_output) {
   rows.group(depth, "compressed records",
-             fmt::format("{}, framing {}", name_of(codec), name_of(framing_of(codec, payload))));
+             format_text("{}, framing {}", name_of(codec), name_of(framing_of(codec, payload))));
   PartRows parts(rows, payload, depth + 1, data);
   throw_if_no_memory(read_framing(codec, payload, parts, max_output));
   if (parts.no_memory()) throw_no_memory();

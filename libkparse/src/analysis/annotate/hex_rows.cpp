@@ -6,11 +6,10 @@
 #include <bit>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "analysis/render/human.h"
 #include "analysis/render/reflow.h"
 #include "analysis/render/short_escapes.h"
+#include "base/support/format.h"
 #include "kparse/convert.h"
 
 namespace kparse::analysis {
@@ -101,7 +100,7 @@ void HexRows::encoded(Bytes bytes, std::size_t depth, std::string_view name, std
 void HexRows::raw(Bytes bytes, std::size_t depth, std::string_view label, bool may_be_secret) {
   if (bytes.empty()) return;
   if (!may_be_secret) return row(bytes, depth, label);
-  row(bytes, depth, fmt::format("{} (redacted): may hold a secret; see --secrets show", label), 0);
+  row(bytes, depth, format_text("{} (redacted): may hold a secret; see --secrets show", label), 0);
 }
 
 void HexRows::unread(Bytes bytes, std::size_t depth, std::string_view label, bool may_be_secret) {
@@ -113,12 +112,12 @@ void HexRows::omit(Bytes bytes, std::size_t depth, std::string_view label) {
   if (bytes.empty()) return;
   std::array<char, 20> digits{};
   const std::string_view offset(digits.data(), put_offset(digits.data(), 0));
-  line(fmt::format("{} ... {}", offset, plural(bytes.size(), "byte")), column_at(depth), label);
+  line(format_text("{} ... {}", offset, plural(bytes.size(), "byte")), column_at(depth), label);
   position.offset += bytes.size();
 }
 
 void HexRows::group(std::size_t depth, std::string_view name, std::string_view remark) {
-  row({}, depth, paint_(Style::cyan, name) + (remark.empty() ? "" : fmt::format(" ({})", remark)));
+  row({}, depth, paint_(Style::cyan, name) + (remark.empty() ? "" : format_text(" ({})", remark)));
 }
 
 void HexRows::failure(std::string_view what) {
@@ -133,7 +132,7 @@ std::string quoted_start(Bytes value) {
 }
 
 std::string null_or_invalid(std::int64_t length) {
-  return length == -1 ? "null" : fmt::format("invalid length {}", length);
+  return length == -1 ? "null" : format_text("invalid length {}", length);
 }
 
 Bytes take_front(Bytes& rest, std::size_t size) noexcept {

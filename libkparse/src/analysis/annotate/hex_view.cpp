@@ -7,11 +7,10 @@
 #include <utility>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "analysis/annotate/cut_body.h"
 #include "analysis/render/human.h"
 #include "base/support/ascii.h"
+#include "base/support/format.h"
 #include "checks/diagnose/secret_bytes.h"
 #include "kparse/convert.h"
 #include "kparse/reader.h"
@@ -37,7 +36,7 @@ std::string integer_with_name(const TreeNode& row) {
   const std::string_view name = api != nullptr        ? api->name
                                 : mark == Mark::error ? error_name(static_cast<int>(row.integer))
                                                       : "";
-  return name.empty() ? std::to_string(row.integer) : fmt::format("{} ({})", row.integer, name);
+  return name.empty() ? std::to_string(row.integer) : format_text("{} ({})", row.integer, name);
 }
 
 /// The length in a null field of a message. A compact one is a varint of 0, which may be padded.
@@ -111,7 +110,7 @@ class HexView::Fields {
     for (std::size_t i = 0; i < nodes.size() && rows_.wanted(); ++i) {
       const TreeNode& node = nodes[i];
       if (node.parent == TreeNode::none) {
-        rows_.group(depths[i] = place_.depth, fmt::format("{} v{}", part_.message->name, layout_.version));
+        rows_.group(depths[i] = place_.depth, format_text("{} v{}", part_.message->name, layout_.version));
         continue;
       }
       const TreeNode& parent = nodes[node.parent];
@@ -121,7 +120,7 @@ class HexView::Fields {
         rest(node, depth, nodes[i - 1].leaf() ? depths[i - 1] : depths[i - 1] + 1);
       } else if (node.what != What::framing) {
         const bool in_array = parent.what == What::array;
-        const std::string name = in_array ? fmt::format("[{}]", node.index) : std::string(field(node.node).name);
+        const std::string name = in_array ? format_text("[{}]", node.index) : std::string(field(node.node).name);
         node.leaf() ? leaf(i, depth, name) : rows_.group(depth, name);
       } else if (parent.what == What::array) {
         count(node, parent, depth);
@@ -225,7 +224,7 @@ class HexView::Fields {
       case What::integer:
         return show(integer_with_name(node));
       case What::float64:
-        return show(fmt::format("{}", node.real));
+        return show(decimal_text(node.real));
       case What::uuid:
         return show(uuid_text(value.data()));
       case What::string:
@@ -242,7 +241,7 @@ class HexView::Fields {
   void unknown_tag(const TreeNode& node, std::size_t depth) {
     const std::string_view value = text(own(node));
     const bool is_secret = redacts_ && (hides_tags_ || without_secrets(value, part_.request_secrets) != value);
-    rows_.raw(own(node), depth, fmt::format("unknown tag {}", node.integer), is_secret);
+    rows_.raw(own(node), depth, format_text("unknown tag {}", node.integer), is_secret);
   }
 
   /// A bytes field, with the fields of the message in it if their layout is known.

@@ -6,11 +6,10 @@
 #include <utility>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "analysis/annotate/framing_view.h"
 #include "analysis/render/human.h"
 #include "base/support/ascii.h"
+#include "base/support/format.h"
 #include "checks/diagnose/snappy_elements.h"
 #include "kparse/convert.h"
 #include "kparse/headers.h"
@@ -136,7 +135,7 @@ bool RecordView::batch_header(Bytes& rest, const Batch& b, std::size_t depth) {
     std::string value = std::to_string(f.number);
     if (f.name == "crc") value = !b.crc_checked ? "not checked" : b.crc_valid ? "correct" : "wrong";
     if (f.name == "attributes" && b.readable)
-      value += fmt::format(
+      value += format_text(
           " (codec {}{}{})",
           (f.number & batch_format::compression_bits) == static_cast<int>(b.codec) ? name_of(b.codec) : "unknown",
           b.transactional ? ", transactional" : "", b.control ? ", control" : "");
@@ -203,7 +202,7 @@ void RecordView::key_and_value(Bytes rest, const Verdict& verdict, std::size_t d
       rows_.field(length, depth, f.name, null_or_invalid(f.number));
       continue;
     }
-    rows_.field(length, depth, fmt::format("{} length", f.name), std::to_string(f.number));
+    rows_.field(length, depth, format_text("{} length", f.name), std::to_string(f.number));
     if (is_wrapper && f.name == "value" && !f.data.empty())
       compressed(f.data, verdict, depth);
     else
@@ -253,7 +252,7 @@ void RecordView::compressed(Bytes payload, const Verdict& verdict, std::size_t d
   if (plain.data.empty()) return;
 
   rows_.group(depth, "decompressed records",
-              fmt::format("{}{}; offsets with + count from their start", plain.error ? "only the first " : "",
+              format_text("{}{}; offsets with + count from their start", plain.error ? "only the first " : "",
                           plural(plain.data.size(), "byte")));
   const HexRows::Position outer = std::exchange(rows_.position, {.decompressed = true});
   if (b.magic == 2)
@@ -272,7 +271,7 @@ void RecordView::records(Bytes rest, std::size_t depth, bool cut) {
                           if (f.kind == RecordField::Kind::value) value = f.bytes;
                         }).read();
     const bool is_cut = error && cut && EntryFields(rest, {}).whole_record_size() == 0;
-    const std::string title = fmt::format("{}record [{}]", is_cut ? "incomplete " : "", index);
+    const std::string title = format_text("{}record [{}]", is_cut ? "incomplete " : "", index);
     // With a wrong length, a secret can be in any field of this record and of those after it.
     if (error && redacts && (is_internal() || unread_bytes_may_be_secret(rest)))
       return unread(rest, depth, is_cut ? title : "from " + title, true);
@@ -301,7 +300,7 @@ bool RecordView::record(Bytes& rest, std::size_t depth, bool hide_data) {
 void RecordView::varint_field(const EntryField& f, std::size_t depth, bool hide_data) {
   const Bytes number = f.encoded.first(f.encoded.size() - f.data.size());
   if (!f.is_data) return rows_.encoded(number, depth, f.name, std::to_string(f.number), zigzag_varint);
-  if (is_invalid_name(f)) return rows_.field(number, depth, f.name, fmt::format("invalid length {}", f.number));
+  if (is_invalid_name(f)) return rows_.field(number, depth, f.name, format_text("invalid length {}", f.number));
   if (f.number < 0) return rows_.field(number, depth, f.name, null_or_invalid(f.number));
   rows_.encoded(number, depth, std::string(f.name).append(" length"), std::to_string(f.number), zigzag_varint);
   data(f, depth, hide_data);
@@ -313,7 +312,7 @@ void RecordView::data(const EntryField& f, std::size_t depth, bool hidden) {
   const bool redacted = is_secret && !options_.show_secrets && !f.data.empty();
   std::string value = redacted ? std::string(redacted_text)
                                : record_data_text(f.data, is_header_key(f) ? BytesAs::text : options_.bytes);
-  if (f.is_cut()) value += fmt::format(" (only {} of {} bytes)", f.data.size(), f.number);
+  if (f.is_cut()) value += format_text(" (only {} of {} bytes)", f.data.size(), f.number);
   rows_.field(f.data, depth, f.name, value, redacted ? 0 : SIZE_MAX);
 }
 
@@ -326,7 +325,7 @@ void RecordView::header_set(Bytes set) {
   bool readable = !in_doubt && take_varint_field(rest, count);
   if (readable) varint_field(count, 0, false);
   for (std::int64_t index = 0; readable && index < count.number && !rest.empty(); ++index) {
-    rows_.group(0, fmt::format("header [{}]", index));
+    rows_.group(0, format_text("header [{}]", index));
     EntryField key{.name = "header key", .encoded = {}, .is_data = true};
     EntryField value{.name = "header value", .encoded = {}, .is_data = true};
     if (!take_varint_field(rest, key)) break;

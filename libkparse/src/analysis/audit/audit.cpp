@@ -4,13 +4,12 @@
 #include <algorithm>
 #include <map>
 
-#include <fmt/format.h>
-
 #include "analysis/audit/clients.h"
 #include "analysis/common/blind_spot.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "protocol/schema/releases.h"
 #include "analysis/render/human.h"
-#include "analysis/render/sort_rows.h"
 #include "analysis/render/text.h"
 
 namespace kparse::analysis::audit {
@@ -46,23 +45,23 @@ std::vector<Blind> blind_spots(const Audit& audit, const Seen& seen, std::int64_
   if (covered_ns < a_month)
     add("span", 0,
         covered_ns < 0 ? std::string("Nothing was captured.")
-                    : fmt::format("The captured traffic covers {}: clients that connect less often (monthly jobs, admin tools) may be missing.",
+                    : format_text("The captured traffic covers {}: clients that connect less often (monthly jobs, admin tools) may be missing.",
                                   human_interval(covered_ns)));
   if (u.tls)
-    add("tls", u.tls, fmt::format("{} and could not be audited (pass --keylog FILE to decrypt).",
+    add("tls", u.tls, format_text("{} and could not be audited (pass --keylog FILE to decrypt).",
                                   plural(u.tls, "connection is encrypted", "connections are encrypted")));
   if (u.answers_only)
-    add("answersOnly", u.answers_only, fmt::format("{} only responses: the requests were not captured.",
+    add("answersOnly", u.answers_only, format_text("{} only responses: the requests were not captured.",
                                                    plural(u.answers_only, "connection has", "connections have")));
   if (u.requests_only)
-    add("requestsOnly", u.requests_only, fmt::format("{} only requests: the capture does not show whether the broker accepted them.",
+    add("requestsOnly", u.requests_only, format_text("{} only requests: the capture does not show whether the broker accepted them.",
                                                      plural(u.requests_only, "connection has", "connections have")));
   if (u.begun_before)
     add("begunBefore", u.begun_before,
-        fmt::format("{} before the capture, so the client software and SASL user may be missing.",
+        format_text("{} before the capture, so the client software and SASL user may be missing.",
                     plural(u.begun_before, "connection began", "connections began")));
   if (u.lost_bytes)
-    add("lost", u.lost_bytes, fmt::format("{} are missing from the capture and may have held requests.",
+    add("lost", u.lost_bytes, format_text("{} are missing from the capture and may have held requests.",
                                           human_bytes(u.lost_bytes)));
   std::uint64_t nameless = 0, limited = 0, too_new = 0, ignoring = 0;
   for (const JudgedClient& j : audit.clients) {
@@ -80,20 +79,20 @@ std::vector<Blind> blind_spots(const Audit& audit, const Seen& seen, std::int64_
     ignoring += ignores_versions(*j.client);
   }
   if (nameless)
-    add("software", nameless, fmt::format("The software of {} is unknown: only ApiVersions v3 and later report it (KIP-511).",
+    add("software", nameless, format_text("The software of {} is unknown: only ApiVersions v3 and later report it (KIP-511).",
                                           plural(nameless, "client")));
   if (limited)
     add("brokersLimit", limited,
-        fmt::format("{} the newest version that the current broker supports, and may use a later one with a newer broker.",
+        format_text("{} the newest version that the current broker supports, and may use a later one with a newer broker.",
                     plural(limited, "client uses", "clients use")));
   if (ignoring)
     add("ignoresVersions", ignoring,
-        fmt::format("{} newer versions than the server in this capture offers (see KP-VER-RANGE in kparse lint). "
+        format_text("{} newer versions than the server in this capture offers (see KP-VER-RANGE in kparse lint). "
                     "Use lower versions, or upgrade that server. The verdicts are about Kafka {} only.",
                     plural(ignoring, "client sends", "clients send"), printable(audit.target.name)));
   if (too_new)
     add("negotiated", too_new,
-        fmt::format("{} newer versions than Kafka {} supports, but negotiated them and should fall back to older ones. "
+        format_text("{} newer versions than Kafka {} supports, but negotiated them and should fall back to older ones. "
                     "Features that need the newer versions will not work.",
                     plural(too_new, "client sends", "clients send"), printable(audit.target.name)));
   if (audit.target.name == "4.0")
@@ -103,11 +102,11 @@ std::vector<Blind> blind_spots(const Audit& audit, const Seen& seen, std::int64_
         break;
       }
   if (u.other_requests)
-    add("cut", u.other_requests, fmt::format("{} an incomplete header.", plural(u.other_requests, "request has", "requests have")));
+    add("cut", u.other_requests, format_text("{} an incomplete header.", plural(u.other_requests, "request has", "requests have")));
   if (u.clients_left_out)
-    add("clients", u.clients_left_out, fmt::format("{} omitted: the limit on the number of clients was reached.", plural(u.clients_left_out, "client was", "clients were")));
+    add("clients", u.clients_left_out, format_text("{} omitted: the limit on the number of clients was reached.", plural(u.clients_left_out, "client was", "clients were")));
   if (u.calls_left_out)
-    add("calls", u.calls_left_out, fmt::format("{} omitted: the limit on API versions per client was reached.", plural(u.calls_left_out, "request was", "requests were")));
+    add("calls", u.calls_left_out, format_text("{} omitted: the limit on API versions per client was reached.", plural(u.calls_left_out, "request was", "requests were")));
   return blind;
 }
 
@@ -187,7 +186,7 @@ void add_unselected(Audit& audit, const Audit& all, const RunStats& run) {
   put_in_order(audit.clients);
   if (!worse.empty())
     audit.blind.push_back({"unselectedRequests", worse.size(),
-                           fmt::format("All requests of {} are listed, because those outside the selection get a worse verdict.",
+                           format_text("All requests of {} are listed, because those outside the selection get a worse verdict.",
                                        plural(worse.size(), "client"))});
   audit.may_lack_clients = !run.skipped_records.empty() && worst(all) > worst(audit);
 }

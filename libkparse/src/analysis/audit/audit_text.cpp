@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "analysis/audit/audit.h"
+#include "base/support/format.h"
 #include "protocol/schema/releases.h"
 #include "analysis/render/human.h"
 
@@ -12,7 +11,7 @@ namespace {
 
 std::string api_name(std::int16_t key) {
   const std::string_view name = name_of_call(key);
-  return !name.empty() ? std::string(name) : fmt::format("API {}", key);
+  return !name.empty() ? std::string(name) : format_text("API {}", key);
 }
 
 std::string client_name(const Identity& who) {
@@ -32,8 +31,8 @@ std::string served_by(const JudgedClient& j) {
     std::size_t end = i;
     while (end < releases.size() && j.releases[end] == j.releases[i]) ++end;
     if (j.releases[i] == Verdict::ok)
-      text += fmt::format("{}{}{}", text.empty() ? "" : ", ", line_of(releases[i]),
-                          end - i > 1 ? fmt::format(" – {}", line_of(releases[end - 1])) : "");
+      text += format_text("{}{}{}", text.empty() ? "" : ", ", line_of(releases[i]),
+                          end - i > 1 ? format_text(" – {}", line_of(releases[end - 1])) : "");
     i = end;
   }
   if (j.releases.front() == Verdict::ok) text += " (earlier ones were not checked)";
@@ -46,16 +45,16 @@ void print_heading(Page& page, const JudgedClient& j) {
   std::size_t shown = 0;
   for (const std::string& host : j.client->hosts) {
     if (++shown > 4) break;
-    from += fmt::format("{}{}", from.empty() ? "" : ", ", host);
+    from += format_text("{}{}", from.empty() ? "" : ", ", host);
   }
-  if (j.client->hosts.size() > 4) from += fmt::format(" and {} more", j.client->hosts.size() - 4);
-  std::string software = who.software.empty() ? std::string() : fmt::format("  ·  {} {}", printable(who.software), printable(who.software_version));
+  if (j.client->hosts.size() > 4) from += format_text(" and {} more", j.client->hosts.size() - 4);
+  std::string software = who.software.empty() ? std::string() : format_text("  ·  {} {}", printable(who.software), printable(who.software_version));
   if (who.software.empty() && j.library.library)
-    software = fmt::format("  ·  {}{}{} (guessed from the client id)", j.library.library->name,
+    software = format_text("  ·  {}{}{} (guessed from the client id)", j.library.library->name,
                            j.library.version.empty() ? "" : " ", printable(j.library.version));
-  const std::string user = who.principal.empty() ? std::string() : fmt::format("  ·  user {}", printable(who.principal));
+  const std::string user = who.principal.empty() ? std::string() : format_text("  ·  user {}", printable(who.principal));
   page.blank();
-  page.heading(fmt::format("{}  {}  from {}{}{}", paint_verdict(j.verdict), styled(Style::bold, client_name(who)), from, software, user));
+  page.heading(format_text("{}  {}  from {}{}{}", paint_verdict(j.verdict), styled(Style::bold, client_name(who)), from, software, user));
 }
 
 void print_trouble(Page& page, const JudgedClient& j, const Target& target) {
@@ -67,14 +66,14 @@ void print_trouble(Page& page, const JudgedClient& j, const Target& target) {
       fine += call->count;
       continue;
     }
-    table.row({fmt::format("{} v{}", api_name(call->api_key), call->version), paint_verdict(judged.verdict),
-               fmt::format("×{}", human_count(call->count)),
-               call->count > 1 ? fmt::format("{} – {}", human_time(call->first.time_ns), human_time(call->last.time_ns).substr(11))
+    table.row({format_text("{} v{}", api_name(call->api_key), call->version), paint_verdict(judged.verdict),
+               format_text("×{}", human_count(call->count)),
+               call->count > 1 ? format_text("{} – {}", human_time(call->first.time_ns), human_time(call->last.time_ns).substr(11))
                                : human_time(call->first.time_ns),
                reason_text(*call, judged, target.release)});
   }
   page.table(table, 2);
-  if (fine > 0) page.line(2, Style::dim, fmt::format("and {} {} that {} supports", human_count(fine), fine == 1 ? "other request" : "other requests", printable(target.name)));
+  if (fine > 0) page.line(2, Style::dim, format_text("and {} {} that {} supports", human_count(fine), fine == 1 ? "other request" : "other requests", printable(target.name)));
   page.line(2, "works with Kafka versions: {}", served_by(j));
   if (!j.fix.empty()) page.line(2, "{} {}", styled(Style::green, "▸"), printable(j.fix));
 }
@@ -83,8 +82,8 @@ std::string versions(const JudgedClient& j) {
   std::string text;
   std::int16_t before = -1;
   for (const auto& [call, judged] : j.calls) {
-    text += call->api_key == before ? fmt::format("/v{}", call->version)
-                                    : fmt::format("{}{} v{}", text.empty() ? "" : ", ", api_name(call->api_key), call->version);
+    text += call->api_key == before ? format_text("/v{}", call->version)
+                                    : format_text("{}{} v{}", text.empty() ? "" : ", ", api_name(call->api_key), call->version);
     before = call->api_key;
   }
   return text;
@@ -96,8 +95,8 @@ void print_fine(Page& page, const std::vector<const JudgedClient*>& clients) {
     const Identity& who = j->client->who;
     std::uint64_t calls = 0;
     for (const auto& [call, judged] : j->calls) calls += call->count;
-    table.row({client_name(who), fmt::format("{} {}", printable(who.software), printable(who.software_version)),
-               *j->client->hosts.begin() + (j->client->hosts.size() > 1 ? fmt::format(" +{}", j->client->hosts.size() - 1) : ""),
+    table.row({client_name(who), format_text("{} {}", printable(who.software), printable(who.software_version)),
+               *j->client->hosts.begin() + (j->client->hosts.size() > 1 ? format_text(" +{}", j->client->hosts.size() - 1) : ""),
                human_count(calls), versions(*j)});
   }
   page.table(table, 2);
@@ -119,10 +118,10 @@ void compose(Page& page, const Audit& audit) {
   page.section("audit");
   page.line(0, "Kafka {} refuses {} of {} {}{}.", printable(audit.target.name), refused, trouble.size() + fine.size(),
             trouble.size() + fine.size() == 1 ? "client" : "clients",
-            unknown ? fmt::format("; the verdict is unknown for {} more", unknown) : "");
+            unknown ? format_text("; the verdict is unknown for {} more", unknown) : "");
   for (const JudgedClient* j : trouble) print_trouble(page, *j, audit.target);
   if (!fine.empty()) {
-    page.title(fmt::format("Compatible with Kafka {}", printable(audit.target.name)));
+    page.title(format_text("Compatible with Kafka {}", printable(audit.target.name)));
     print_fine(page, fine);
   }
   if (!brokers.empty()) {

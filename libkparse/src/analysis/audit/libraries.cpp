@@ -4,8 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "model/core/client_ids.h"
 
 namespace kparse::analysis::audit {
@@ -85,13 +84,13 @@ std::string fix_for(const Known& known) {
   if (!known.library) return {};
   const Library& l = *known.library;
   const std::string guess = known.guessed ? " (guessed from the client id)" : "";
-  if (l.minimum.empty()) return fmt::format("switch to another library: no release of {}{} supports newer versions", l.name, guess);
+  if (l.minimum.empty()) return format_text("switch to another library: no release of {}{} supports newer versions", l.name, guess);
   const bool enough = !known.version.empty() && compare_versions(known.version, l.minimum) >= 0;
   if (enough)
-    return fmt::format("{} {}{} is new enough, but a setting pins it to old API versions{}{}", l.name, known.version, guess,
+    return format_text("{} {}{} is new enough, but a setting pins it to old API versions{}{}", l.name, known.version, guess,
                        l.more.empty() ? "" : "; needed: ", l.more);
   // Without a version, the release may be new enough already and only a setting may be wrong.
-  return fmt::format("{} {} {} or later{}{}{}", known.version.empty() ? "use" : "upgrade to", l.name, l.minimum, known.version.empty() ? guess : fmt::format(", from {}{}", known.version, guess),
+  return format_text("{} {} {} or later{}{}{}", known.version.empty() ? "use" : "upgrade to", l.name, l.minimum, known.version.empty() ? guess : format_text(", from {}{}", known.version, guess),
                      l.more.empty() ? "" : "; ", l.more);
 }
 

@@ -5,9 +5,8 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "analysis/audit/libraries.h"
+#include "base/support/format.h"
 #include "protocol/schema/releases.h"
 
 namespace kparse::analysis::audit {
@@ -139,17 +138,17 @@ std::string reason_text(const Call& call, const Judged& judged, std::size_t rele
   switch (judged.reason) {
     case Reason::none: break;
     case Reason::too_old:
-      return fmt::format("{} requires v{} or later{}", line_of(release), support(*api, release).stable.lo,
-                         since == line_of(release) ? "" : fmt::format(" (this version was removed in {})", since));
-    case Reason::api_gone: return fmt::format("removed in {}", since);
-    case Reason::api_missing: return fmt::format("not in {}; available in {}", line_of(release), since);
-    case Reason::too_new: return fmt::format("{} supports at most v{}, and the client does not negotiate versions", line_of(release), support(*api, release).stable.hi);
+      return format_text("{} requires v{} or later{}", line_of(release), support(*api, release).stable.lo,
+                         since == line_of(release) ? "" : format_text(" (this version was removed in {})", since));
+    case Reason::api_gone: return format_text("removed in {}", since);
+    case Reason::api_missing: return format_text("not in {}; available in {}", line_of(release), since);
+    case Reason::too_new: return format_text("{} supports at most v{}, and the client does not negotiate versions", line_of(release), support(*api, release).stable.hi);
     case Reason::brokers_limit: return "this is the current broker's newest version: the client may support later ones";
     case Reason::start_unseen:
-      return fmt::format("{} supports at most v{}; the client may have negotiated versions outside the capture",
+      return format_text("{} supports at most v{}; the client may have negotiated versions outside the capture",
                          line_of(release), support(*api, release).stable.hi);
     case Reason::clients_floor:
-      return fmt::format("this client requires Kafka {} or later", since);
+      return format_text("this client requires Kafka {} or later", since);
     case Reason::restored_later: return "4.0.0 requires v2 or later; 4.0.1 supports this version again";
     case Reason::not_known: return "this version is unknown to kparse";
   }

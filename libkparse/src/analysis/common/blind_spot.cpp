@@ -3,10 +3,9 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "analysis/pipeline/not_seen.h"
 #include "base/support/extract_inputs.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis {
 namespace {
@@ -68,7 +67,7 @@ Losses losses_of(const MessageCounts& counts, std::uint64_t undelivered_bytes) {
   return {lost / all, cut / all};
 }
 
-std::string share_text(double share) { return fmt::format("about {:.0f} %", std::max(100 * share, 1.0)); }
+std::string share_text(double share) { return format_text("about {:.0f} %", std::max(100 * share, 1.0)); }
 
 std::string blind_spot(const RunStats& run, const std::optional<MessageCounts>& counts,
                        std::uint64_t undelivered_bytes) {
@@ -80,7 +79,7 @@ std::string blind_spot(const RunStats& run, const std::optional<MessageCounts>& 
   if (!counts) return "";
   if (counts->encrypted_bytes > counts->message_bytes) return "most of the traffic stayed encrypted";
   if (const Losses losses = losses_of(*counts, undelivered_bytes); losses.dropped + losses.cut >= most_missing)
-    return fmt::format("the capture lacks {} of the bytes", share_text(losses.dropped + losses.cut));
+    return format_text("the capture lacks {} of the bytes", share_text(losses.dropped + losses.cut));
   if (lacks_most_responses(*counts)) return lacks_responses_text;
   const bool damaged = counts->undecoded + counts->resyncs > (counts->requests + counts->responses) / 4 ||
                        counts->matched < counts->responses / 2;
@@ -102,7 +101,7 @@ std::string blind_spot_in_batches(const Summary& summary) {
     const double share = static_cast<double>(counts->incomplete_record_message_bytes) /
                          static_cast<double>(counts->record_message_bytes);
     if (share >= most_missing)
-      return fmt::format("the snapshot length cut the messages that hold {} of the records' bytes", share_text(share));
+      return format_text("the snapshot length cut the messages that hold {} of the records' bytes", share_text(share));
   }
   return "";
 }

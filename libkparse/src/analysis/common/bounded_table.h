@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "base/support/hash_table.h"
+#include "base/support/sort_rows.h"
 #include "kparse/analysis/bounded.h"
 #include "model/core/budget.h"
 
@@ -39,7 +40,7 @@ void merge_rows(Rows<Row>& to, Rows<Row>&& from, std::size_t limit = Row::max_ro
   if (to.by_key.size() <= limit) return;
   std::vector<std::pair<std::uint64_t, std::string>> ranks;
   for (const auto& [key, row] : to.by_key) ranks.emplace_back(stable_hash(key), key);
-  std::ranges::sort(ranks);
+  sort_rows(ranks);
   for (std::size_t i = limit; i < ranks.size(); ++i) to.left_out += to.by_key.extract(ranks[i].second).mapped().weight();
 }
 

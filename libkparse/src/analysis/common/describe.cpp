@@ -6,6 +6,32 @@
 
 namespace kparse::analysis {
 
+void Fields::add(Name name, FieldType type, ResultField::Value value, bool known) {
+  visitor_.field({name, type, known ? value : ResultField::Value()});
+}
+
+void Fields::flag(Name name, bool value) { add(name, FieldType::boolean, value); }
+
+void Fields::count(Name name, std::uint64_t value, bool known) { add(name, FieldType::count, value, known); }
+
+void Fields::bytes(Name name, std::uint64_t value) { add(name, FieldType::bytes, value); }
+
+void Fields::integer(Name name, std::int64_t value, bool known) { add(name, FieldType::integer, value, known); }
+
+void Fields::integer_or_null(Name name, std::int64_t value) { integer(name, value, value >= 0); }
+
+void Fields::text(Name name, std::string_view value, bool known) { add(name, FieldType::text, value, known); }
+
+void Fields::text_or_null(Name name, std::string_view value) { text(name, value, !value.empty()); }
+
+void Fields::time(Name name, std::int64_t ns, bool known) { add(name, FieldType::time, ns, known); }
+
+void Fields::duration(Name name, std::int64_t ns, bool known) {
+  add(name, FieldType::milliseconds, static_cast<double>(ns) / 1e6, known);
+}
+
+void Fields::duration_or_null(Name name, std::int64_t ns) { duration(name, ns, ns >= 0); }
+
 void Fields::error(Name name, std::int16_t code) { text(name, error_text(code), code != 0); }
 
 void Fields::capture(Name name, const Stamp& packet, bool known) {

@@ -25,25 +25,21 @@ class Fields {
   Fields(FieldVisitor& visitor, const std::vector<std::string>& captures) noexcept
       : visitor_(visitor), captures_(captures) {}
 
-  void add(Name name, FieldType type, ResultField::Value value, bool known = true) {
-    visitor_.field({name, type, known ? value : ResultField::Value()});
-  }
-  void flag(Name name, bool value) { add(name, FieldType::boolean, value); }
-  void count(Name name, std::uint64_t value, bool known = true) { add(name, FieldType::count, value, known); }
-  void bytes(Name name, std::uint64_t value) { add(name, FieldType::bytes, value); }
-  void integer(Name name, std::int64_t value, bool known = true) { add(name, FieldType::integer, value, known); }
+  void add(Name name, FieldType type, ResultField::Value value, bool known = true);
+  void flag(Name name, bool value);
+  void count(Name name, std::uint64_t value, bool known = true);
+  void bytes(Name name, std::uint64_t value);
+  void integer(Name name, std::int64_t value, bool known = true);
   /// Null if negative.
-  void integer_or_null(Name name, std::int64_t value) { integer(name, value, value >= 0); }
-  void text(Name name, std::string_view value, bool known = true) { add(name, FieldType::text, value, known); }
+  void integer_or_null(Name name, std::int64_t value);
+  void text(Name name, std::string_view value, bool known = true);
   /// Null if empty.
-  void text_or_null(Name name, std::string_view value) { text(name, value, !value.empty()); }
-  void time(Name name, std::int64_t ns, bool known = true) { add(name, FieldType::time, ns, known); }
+  void text_or_null(Name name, std::string_view value);
+  void time(Name name, std::int64_t ns, bool known = true);
   /// In milliseconds.
-  void duration(Name name, std::int64_t ns, bool known = true) {
-    add(name, FieldType::milliseconds, static_cast<double>(ns) / 1e6, known);
-  }
+  void duration(Name name, std::int64_t ns, bool known = true);
   /// Null if negative.
-  void duration_or_null(Name name, std::int64_t ns) { duration(name, ns, ns >= 0); }
+  void duration_or_null(Name name, std::int64_t ns);
 
   template <class Content>
   void nest(Name name, Nesting nesting, const Content& content) {

@@ -5,6 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "base/support/sort_rows.h"
+
 namespace kparse::analysis {
 
 std::map<const model::Group*, std::int64_t> count_group_partitions(const model::Offsets& offsets,
@@ -27,7 +29,7 @@ std::map<const model::Group*, std::int64_t> count_group_partitions(const model::
   std::map<const model::Group*, std::int64_t> counts;
   for (auto& [key, numbers] : used) {
     // A partition is listed twice if it was used both by topic name and by id before the two were paired.
-    std::ranges::sort(numbers);
+    sort_rows(numbers);
     const std::int64_t distinct = std::unique(numbers.begin(), numbers.end()) - numbers.begin();
     counts[key.first] += std::max(distinct, sizes[key.second]);
   }

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/common/inferred_names.h"
 
-#include <iterator>
+#include <ranges>
 #include <utility>
-
-#include <fmt/ranges.h>
 
 #include "analysis/common/describe.h"
 #include "analysis/render/page.h"
 #include "analysis/render/text.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis {
 
@@ -20,9 +19,9 @@ std::string InferredNames::note() const {
   constexpr std::size_t most = 50;
   if (names.empty()) return "";
   const bool cut = names.size() > most;
-  return fmt::format("Names of topic ids, inferred from the traffic: {}{}",
-                     fmt::join(names.begin(), cut ? std::next(names.begin(), most) : names.end(), ", "),
-                     cut ? fmt::format(" and {} more, which JSON lists", names.size() - most) : "");
+  return format_text("Names of topic ids, inferred from the traffic: {}{}",
+                     join_text(names | std::views::take(most), ", "),
+                     cut ? format_text(" and {} more, which JSON lists", names.size() - most) : "");
 }
 
 // JSON (Common members): `nameInferred` is true beside a `topic` whose name was

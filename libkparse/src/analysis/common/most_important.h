@@ -8,7 +8,7 @@
 #include <numeric>
 #include <vector>
 
-#include "analysis/render/sort_rows.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis {
 
@@ -20,7 +20,7 @@ template <class Items, class Weight>
   if (positions.size() <= most) return positions;
   sort_rows(positions, std::greater(), [&](std::size_t i) { return weight(items[i]); });
   positions.resize(most);
-  std::ranges::sort(positions);
+  sort_rows(positions);
   return positions;
 }
 

@@ -4,11 +4,10 @@
 #include <algorithm>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "analysis/common/topic_index.h"
 #include "analysis/render/human.h"
 #include "analysis/render/text.h"
+#include "base/support/format.h"
 #include "kparse/schema.h"
 
 namespace kparse::analysis {
@@ -29,15 +28,15 @@ std::string partitions_text(std::vector<PartitionKey> keys, const TopicLabels& t
   std::string out;
   std::size_t shown = 0;
   for (std::size_t i = 0; i < keys.size();) {
-    if (++shown > most) return out + fmt::format(" and {} more", keys.size() - i);
+    if (++shown > most) return out + format_text(" and {} more", keys.size() - i);
     const TopicNumber now = keys[i].topic;
-    out += fmt::format("{}{} [", out.empty() ? "" : ", ", printable(topics.label(now).shown()));
+    out += format_text("{}{} [", out.empty() ? "" : ", ", printable(topics.label(now).shown()));
     for (bool first = true; i < keys.size() && keys[i].topic == now; first = false) {
       const std::int32_t from = keys[i].partition;
       std::int32_t to = from;
       for (++i; i < keys.size() && keys[i].topic == now && keys[i].partition == to + 1; ++i) ++to;
-      out += fmt::format("{}{}", first ? "" : ",", from);
-      if (to > from) out += fmt::format("{}{}", to == from + 1 ? "," : "-", to);
+      out += format_text("{}{}", first ? "" : ",", from);
+      if (to > from) out += format_text("{}{}", to == from + 1 ? "," : "-", to);
     }
     out += ']';
   }
@@ -89,8 +88,8 @@ std::string beyond_budget(const std::vector<TableLimit>& limits) {
     if (names.insert(name).second && names.size() <= most_named) list += (list.empty() ? "" : ", ") + printable(name);
   }
   if (names.empty()) return {};
-  if (names.size() > most_named) list += fmt::format(" and {} more", names.size() - most_named);
-  return fmt::format("{} full ({}), so some results are missing; raise --memory-budget.",
+  if (names.size() > most_named) list += format_text(" and {} more", names.size() - most_named);
+  return format_text("{} full ({}), so some results are missing; raise --memory-budget.",
                      names.size() == 1 ? "A table was" : "Tables were", list);
 }
 
@@ -104,7 +103,7 @@ void compose_limits(Page& page, const std::vector<TableLimit>& limits, std::stri
     if (limit.left_out == 0 || follows_budget(limit)) continue;
     page.blank();
     page.line(0, Style::yellow,
-              fmt::format("{}: too many {} (limit {}), {} omitted.", lead, limit.name, human_count(limit.limit),
+              format_text("{}: too many {} (limit {}), {} omitted.", lead, limit.name, human_count(limit.limit),
                           human_count(limit.left_out)));
   }
 }

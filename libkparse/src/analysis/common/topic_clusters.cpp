@@ -3,9 +3,8 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "analysis/common/topic_index.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis {
 namespace {
@@ -60,7 +59,7 @@ class ClusterNumbers {
 }  // namespace
 
 // Other keys begin with a number, whose first byte is 0x7f or 0x80.
-std::string cluster_prefix(std::uint32_t cluster) { return cluster == 0 ? std::string() : fmt::format("{}:", cluster); }
+std::string cluster_prefix(std::uint32_t cluster) { return cluster == 0 ? std::string() : format_text("{}:", cluster); }
 
 void renumber_clusters(Summary& summary, std::vector<std::string> ids) {
   std::vector<std::uint32_t> numbers;
@@ -104,7 +103,7 @@ void TopicClusters::qualify(TopicLabel& label, std::uint32_t cluster) const {
   if (ids_.size() < 2 || cluster >= ids_.size() || label.name_or_id().empty()) return;
   label.cluster_id = ids_[cluster];
   if (const auto first = first_.find(label.name_or_id()); first != first_.end() && first->second < cluster)
-    label.with_cluster = fmt::format("{} (cluster {})", label.name_or_id(), cluster + 1);
+    label.with_cluster = format_text("{} (cluster {})", label.name_or_id(), cluster + 1);
 }
 
 TopicLabel TopicClusters::label_of(const ClusterTopic& topic, const TopicNames& names) const {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstring>
 
+#include "base/support/sort_rows.h"
 #include "kparse/convert.h"
 
 namespace kparse::analysis {
@@ -28,7 +29,7 @@ TopicLabel label_of(const TopicKept& topic, const TopicNames& names) {
 
 void normalize(std::vector<PartitionKey>& keys, const TopicLabels& topics) {
   for (PartitionKey& k : keys) k = topics.same(k);
-  std::sort(keys.begin(), keys.end(), [&](const auto& a, const auto& b) { return topics.before(a, b); });
+  sort_rows(keys, [&](const auto& a, const auto& b) { return topics.before(a, b); });
   keys.erase(std::unique(keys.begin(), keys.end()), keys.end());
 }
 

@@ -3,6 +3,7 @@
 #include "analysis/common/phrases.h"
 #include "analysis/details/everything.h"
 #include "analysis/trace/trace_out.h"
+#include "base/support/sort_rows.h"
 #include "kparse/convert.h"
 
 namespace kparse::analysis::details {
@@ -63,7 +64,7 @@ void describe_delays(Fields& f, const Everything& all) {
 
 void describe_fetches(Fields& f, const DetailsSeen& seen) {
   std::vector<std::pair<PartitionKey, Leadership>> leaders(seen.leaders.begin(), seen.leaders.end());
-  std::ranges::sort(leaders, {}, [&seen](const auto& row) {
+  sort_rows(leaders, {}, [&seen](const auto& row) {
     const TopicLabel& topic = seen.topics.label(row.first.topic);
     return std::tie(topic.shown(), topic.id, row.first);
   });

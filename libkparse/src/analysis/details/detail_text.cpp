@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "analysis/common/members.h"
 #include "analysis/common/phrases.h"
 #include "analysis/details/everything.h"
 #include "analysis/trace/trace_out.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "kparse/convert.h"
 #include "analysis/render/human.h"
-#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::details {
 namespace {
@@ -22,7 +21,7 @@ struct Printer {
 
   void more(std::size_t of, std::string_view command) const {
     if (of > shown)
-      page.line(2, Style::dim, fmt::format("… {} more ({})", human_count(of - shown), command));
+      page.line(2, Style::dim, format_text("… {} more ({})", human_count(of - shown), command));
   }
   static std::string number(std::uint64_t n) { return n ? human_count(n) : "–"; }
 
@@ -91,8 +90,8 @@ struct Printer {
     for (const auto& [leader, n] : by_leader)
       leaders.push_back(leader < 0 ? plural(n, "partition") + " without a leader"
                         : may_share_ids
-                            ? fmt::format("all brokers with id {} together lead {}", leader, plural(n, "partition"))
-                            : fmt::format("broker {} leads {}", leader, plural(n, "partition")));
+                            ? format_text("all brokers with id {} together lead {}", leader, plural(n, "partition"))
+                            : format_text("broker {} leads {}", leader, plural(n, "partition")));
     page.items(2, "", leaders);
     if (changes > 0)
       page.line(2, Style::yellow, plural(changes, "leader change"));

@@ -4,10 +4,9 @@
 #include <algorithm>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "analysis/render/human.h"
-#include "analysis/render/sort_rows.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis::details {
 namespace {
@@ -33,18 +32,18 @@ std::string connections(std::uint64_t n) { return n == 1 ? std::string("1 connec
 
 void tell_side(std::vector<std::string>& lines, std::string_view who, const NetworkSide& s) {
   if (s.again > 0)
-    lines.push_back(fmt::format("{} retransmitted {} of {} segments ({:.1f} %)", who, human_count(s.again),
+    lines.push_back(format_text("{} retransmitted {} of {} segments ({:.1f} %)", who, human_count(s.again),
                                 human_count(s.segments),
                                 100.0 * static_cast<double>(s.again) / static_cast<double>(s.segments)));
   if (s.full > 0) {
-    std::string line = fmt::format("{} advertised a zero window {}", who, times(s.full));
-    if (s.full_ns > 0) line += fmt::format(", {} in total", human_duration(s.full_ns));
-    if (s.full > 1 && s.full_ns > 0) line += fmt::format(", longest {}", human_duration(s.longest_full_ns));
+    std::string line = format_text("{} advertised a zero window {}", who, times(s.full));
+    if (s.full_ns > 0) line += format_text(", {} in total", human_duration(s.full_ns));
+    if (s.full > 1 && s.full_ns > 0) line += format_text(", longest {}", human_duration(s.longest_full_ns));
     lines.push_back(std::move(line));
   }
-  if (s.resets > 0) lines.push_back(fmt::format("{} reset {} (RST)", who, plural(s.resets, "open connection")));
+  if (s.resets > 0) lines.push_back(format_text("{} reset {} (RST)", who, plural(s.resets, "open connection")));
   if (s.idle_ends > 0) {
-    std::string line = fmt::format("{} closed {} after an idle time of {}", who, connections(s.idle_ends),
+    std::string line = format_text("{} closed {} after an idle time of {}", who, connections(s.idle_ends),
                                    human_duration(s.shortest_idle_ns));
     if (s.longest_idle_ns != s.shortest_idle_ns) line += " to " + human_duration(s.longest_idle_ns);
     lines.push_back(std::move(line));
@@ -100,7 +99,7 @@ void compose_client_hosts(Page& page, const Network& network, std::size_t most) 
   page.section("client-hosts");
   page.blank();
   page.table(table, 0);
-  if (rows.size() > most) page.line(2, Style::dim, fmt::format("… {} more hosts (see --all)", rows.size() - most));
+  if (rows.size() > most) page.line(2, Style::dim, format_text("… {} more hosts (see --all)", rows.size() - most));
 }
 
 void describe_network(Fields& f, const Summary& summary) {
@@ -133,10 +132,10 @@ void compose_network(Page& page, const Summary& summary) {
   for (const auto& [address, row] : brokers) {
     if (n++ >= rows_shown) break;
     std::vector<std::string> lines;
-    if (row.refused > 0) lines.push_back(fmt::format("refused {} (RST to a SYN)", connections(row.refused)));
-    if (row.unheard > 0) lines.push_back(fmt::format("did not respond to the SYN of {}", connections(row.unheard)));
+    if (row.refused > 0) lines.push_back(format_text("refused {} (RST to a SYN)", connections(row.refused)));
+    if (row.unheard > 0) lines.push_back(format_text("did not respond to the SYN of {}", connections(row.unheard)));
     if (row.vanished > 0)
-      lines.push_back(fmt::format("{} dropped on the network path while idle: the next data got no ACK, or a RST",
+      lines.push_back(format_text("{} dropped on the network path while idle: the next data got no ACK, or a RST",
                                   connections(row.vanished)));
     tell_side(lines, "the broker", row.server);
     tell_side(lines, row.connections == 1 ? "the client" : "clients", row.client);
@@ -144,7 +143,7 @@ void compose_network(Page& page, const Summary& summary) {
     for (std::size_t i = 1; i < lines.size(); ++i) page.line(2 + address.size() + 2, Style::plain, lines[i]);
   }
   if (brokers.size() > rows_shown)
-    page.line(2, Style::dim, fmt::format("… {} more (see --format json)", brokers.size() - rows_shown));
+    page.line(2, Style::dim, format_text("… {} more (see --format json)", brokers.size() - rows_shown));
   if (tcp.late_bytes > 0)
     page.line(2, "{} arrived too late to be reassembled", human_bytes(tcp.late_bytes));
   if (tcp.stray_packets > 0) page.line(2, "{} did not belong to any connection", plural(tcp.stray_packets, "packet"));

@@ -6,10 +6,9 @@
 #include <cstdlib>
 #include <tuple>
 
-#include <fmt/format.h>
-
 #include "analysis/diff/comparer.h"
-#include "analysis/render/sort_rows.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis::diff {
 namespace {
@@ -20,9 +19,9 @@ void list_undecided(Comparer& c) {
   std::size_t named = 0;
   for (auto name = c.undecided.begin(); name != c.undecided.end() && named < most_named; ++name)
     names += (named++ > 0 ? ", " : "") + *name;
-  if (named < c.undecided.size()) names += fmt::format(" and {} more", c.undecided.size() - named);
+  if (named < c.undecided.size()) names += format_text(" and {} more", c.undecided.size() - named);
   if (named > 0)
-    c.skip("rare", fmt::format("These differ, but are too rare or too bursty to rule out chance: {}.", names));
+    c.skip("rare", format_text("These differ, but are too rare or too bursty to rule out chance: {}.", names));
 }
 
 /// The reason of a report's verdict, unless it concerns only the selection of incidents.
@@ -85,10 +84,10 @@ std::string_view name_of(Significance s) noexcept {
 
 Value Value::of(double v) {
   return {
-      {v == std::floor(v) && std::abs(v) < 1e15 ? fmt::format("{:.0f}", v) : fmt::format("{:.3f}", v)}, true, false};
+      {v == std::floor(v) && std::abs(v) < 1e15 ? format_text("{:.0f}", v) : format_text("{:.3f}", v)}, true, false};
 }
 
-std::string rounded(double value) { return value >= 100 ? fmt::format("{:.0f}", value) : fmt::format("{:.3g}", value); }
+std::string rounded(double value) { return value >= 100 ? format_text("{:.0f}", value) : format_text("{:.3g}", value); }
 
 Comparison compare(const Side& before, const Side& after, const std::vector<std::string>& topics) {
   const Figures old_figures = read_figures(before, after, topics);

@@ -4,7 +4,6 @@
 #include <optional>
 #include <string>
 
-#include <fmt/format.h>
 #include <rapidjson/error/en.h>
 
 #include "analysis/common/check_result.h"
@@ -18,6 +17,7 @@
 #include "analysis/render/guard.h"
 #include "analysis/render/json_renderer.h"
 #include "analysis/render/text_renderer.h"
+#include "base/support/format.h"
 #include "kparse/analysis/diff.h"
 #include "kparse/analysis/pipeline.h"
 #include "kparse/convert.h"
@@ -84,7 +84,7 @@ Status read_stored(const std::string& name, const PipelineOptions& pipeline, Jso
   report.Parse<rapidjson::kParseIterativeFlag>(json.data(), json.size());
   std::string why = "neither a capture nor a report (report --format json)";
   if (report.HasParseError()) {
-    why = fmt::format("not JSON at byte {}: {}", report.GetErrorOffset(),
+    why = format_text("not JSON at byte {}: {}", report.GetErrorOffset(),
                       rapidjson::GetParseError_En(report.GetParseError()));
   } else if (report.IsObject() && report.HasMember("apis")) {
     why = wrong_member(report);

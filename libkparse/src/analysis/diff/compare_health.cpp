@@ -3,9 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include <fmt/format.h>
-
 #include "analysis/diff/comparer.h"
+#include "base/support/format.h"
 #include "kparse/lint.h"
 #include "kparse/schema.h"
 
@@ -80,7 +79,7 @@ void compare_errors(Comparer& c, const std::string& api, const ApiFigures& a, co
   };
   if (unseen(a) || unseen(b)) return;
   for (const std::string& error : keys_of(a.errors, b.errors)) {
-    const std::string path = fmt::format("{}.{}", api, error);
+    const std::string path = format_text("{}.{}", api, error);
     const Rate x = error_rate(a, error, true);
     const Rate y = error_rate(b, error, true);
     const bool lone = x.count.total == 0 || y.count.total == 0;
@@ -92,7 +91,7 @@ void compare_errors(Comparer& c, const std::string& api, const ApiFigures& a, co
     // Of the errors that one side has, the one in most responses comes first.
     const double size = lone ? Difference::qualitative + 100 * std::min(1.0, x.value() + y.value()) : factor;
     c.add({"error", path, Value::of(x.count.total), Value::of(y.count.total), significance, size, "errors",
-           fmt::format("For every 100 responses: from {} to {}.", rounded(100 * x.value()), rounded(100 * y.value()))});
+           format_text("For every 100 responses: from {} to {}.", rounded(100 * x.value()), rounded(100 * y.value()))});
   }
 }
 
@@ -122,7 +121,7 @@ bool waits_by_design(const std::string& api) {
   return api == "Fetch" || api == "ShareFetch" || api == "JoinGroup" || api == "SyncGroup";
 }
 
-void compare_percentile(Comparer& c, const std::string& api, double LatencyFigures::*percentile) {
+void compare_percentile(Comparer& c, const std::string& api, double LatencyFigures::* percentile) {
   const ApiFigures& a = entry(c.before.apis, api);
   const ApiFigures& b = entry(c.after.apis, api);
   const double x = a.latency.*percentile;
@@ -203,7 +202,7 @@ void compare_loss(Comparer& c) {
         c.add({"loss", name, Value::of(x), Value::of(y), Significance::low, 1});
     } else if (unusual && c.accept(judge(a, b, name == "crcBad" ? least_error_factor : least_loss_factor), words)) {
       c.add({"loss", name, Value::of(x), Value::of(y), Significance::low, 1, "",
-             fmt::format("The share went from {} % to {} %.", rounded(100 * a.value()), rounded(100 * b.value()))});
+             format_text("The share went from {} % to {} %.", rounded(100 * a.value()), rounded(100 * b.value()))});
     }
   }
 }

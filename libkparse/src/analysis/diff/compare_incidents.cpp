@@ -3,10 +3,9 @@
 #include <algorithm>
 #include <string_view>
 
-#include <fmt/format.h>
-
 #include "analysis/common/earlier_causes.h"
 #include "analysis/diff/comparer.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis::diff {
 namespace {
@@ -36,8 +35,8 @@ std::vector<const IncidentFigures*> only_in(const Incidents& these, const Incide
 std::string incident_text(std::string_view lead, const std::vector<const IncidentFigures*>& found) {
   if (found.empty()) return {};
   const IncidentFigures& first = *found.front();
-  std::string text = fmt::format("{}: {}", lead, first.summary);
-  if (found.size() > 1) text += fmt::format(" The report has {} more of this kind.", found.size() - 1);
+  std::string text = format_text("{}: {}", lead, first.summary);
+  if (found.size() > 1) text += format_text(" The report has {} more of this kind.", found.size() - 1);
   return text;
 }
 
@@ -85,9 +84,9 @@ ByKind in_kinds(const Figures& side, const Figures& other) {
 void check_incidents(Comparer& c, const Figures& f, std::string_view side) {
   if (!f.has_incidents) {
     c.skip("incident",
-           fmt::format("The {} report has no incidents: it is from 0.1.0, or was made with --brief.", side));
+           format_text("The {} report has no incidents: it is from 0.1.0, or was made with --brief.", side));
   } else if (!f.not_judged.empty()) {
-    c.skip("incident", fmt::format("On the {} side: {}", side, f.not_judged));
+    c.skip("incident", format_text("On the {} side: {}", side, f.not_judged));
   }
 }
 
@@ -107,7 +106,7 @@ void compare_incidents(Comparer& c) {
     if (is_comparable && c.before.has_incidents && c.after.has_incidents) {
       compare_kind(c, kind, entry(before, kind), entry(after, kind));
     } else {
-      c.skip("incident", fmt::format("The {} side has the incident {}, which the other report could not show.",
+      c.skip("incident", format_text("The {} side has the incident {}, which the other report could not show.",
                                      after.contains(kind) ? "new" : "old", kind));
     }
   }

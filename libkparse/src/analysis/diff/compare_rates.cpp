@@ -4,9 +4,8 @@
 #include <cmath>
 #include <string_view>
 
-#include <fmt/format.h>
-
 #include "analysis/diff/comparer.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis::diff {
 namespace {
@@ -86,13 +85,13 @@ class RateComparer {
     const auto largest = std::ranges::max_element(parts, {}, share);
     if (largest == parts.end() || share(*largest) < explaining_share) return {};
     c_.out.differences.back().detail =
-        fmt::format("The largest part is that of {} \"{}\": from {} to {} a second.", kind, largest->first,
+        format_text("The largest part is that of {} \"{}\": from {} to {} a second.", kind, largest->first,
                     rounded(largest->second.before), rounded(largest->second.after));
     return largest->first;
   }
 
   /// The rates of the topics whose identity on both sides is certain.
-  [[nodiscard]] std::map<std::string, Change> topic_rates(Count RecordFigures::*copy) const {
+  [[nodiscard]] std::map<std::string, Change> topic_rates(Count RecordFigures::* copy) const {
     std::map<std::string, Change> rates;
     // By whether they are named: whether topics have records only on the old side, or only on the new one.
     bool gone[2] = {};
@@ -114,16 +113,16 @@ class RateComparer {
     return rates;
   }
 
-  Change compare_records(std::string_view name, Count RecordFigures::*copy) {
+  Change compare_records(std::string_view name, Count RecordFigures::* copy) {
     const Change total =
-        add_rate(fmt::format("records.{}", name), c_.before.records.*copy, c_.after.records.*copy, "records/s");
+        add_rate(format_text("records.{}", name), c_.before.records.*copy, c_.after.records.*copy, "records/s");
     const std::map<std::string, Change> topics = topic_rates(copy);
     const std::string source = total.growth() != 0 ? name_source(total, "topic", topics) : "";
     for (const auto& [topic, change] : topics) {
       if (topic == source || total.explains(change)) continue;
       // What is written more is also read more.
       if (copy == &RecordFigures::fetched && entry(written_, topic).explains(change)) continue;
-      written_[topic] = add_rate(fmt::format("records.{}.{}", name, topic), entry(c_.before.topics, topic).*copy,
+      written_[topic] = add_rate(format_text("records.{}.{}", name, topic), entry(c_.before.topics, topic).*copy,
                                  entry(c_.after.topics, topic).*copy, "records/s", least_topic_factor);
     }
     return total;
@@ -186,7 +185,7 @@ class RateComparer {
         const double total = sum_of(entry(of.versions, api));
         return Count{total, std::max(api_burst, client_burst_seconds * f.assumed_burst(total))};
       };
-      add_rate(fmt::format("{}.requests.{}", api, id), count(c_.before, client),
+      add_rate(format_text("{}.requests.{}", api, id), count(c_.before, client),
                count(c_.after, c_.after.clients.at(id)), "requests/s", least_client_factor);
     }
   }

@@ -3,9 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include <fmt/format.h>
-
 #include "analysis/diff/comparer.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis::diff {
 namespace {
@@ -118,7 +117,7 @@ struct ShareChange {
 };
 using ShareChanges = std::map<std::string, std::vector<ShareChange>>;
 
-ShareChanges changed_shares(const Comparer& c, Counts TopicFigures::*counts) {
+ShareChanges changed_shares(const Comparer& c, Counts TopicFigures::* counts) {
   ShareChanges changes;
   for (const auto& [topic, a] : c.before.topics) {
     const TopicFigures& b = entry(c.after.topics, topic);
@@ -142,9 +141,9 @@ void add_share(Comparer& c, const char* what, const std::string& name, const std
   if (changes.empty()) return;
   const auto size = [](const ShareChange& change) { return std::abs(change.after - change.before); };
   const ShareChange& largest = *std::ranges::max_element(changes, {}, size);
-  const std::string others = changes.size() > 1 ? fmt::format(", the largest of {} changes", changes.size()) : "";
+  const std::string others = changes.size() > 1 ? format_text(", the largest of {} changes", changes.size()) : "";
   c.add({what, name, Value::of(100 * largest.before), Value::of(100 * largest.after), Significance::medium,
-         Difference::qualitative * size(largest), unit, fmt::format("In topic \"{}\"{}.", largest.topic, others)});
+         Difference::qualitative * size(largest), unit, format_text("In topic \"{}\"{}.", largest.topic, others)});
 }
 
 /// The rate of something that a part of the records have, given the count of that part and of the whole.
@@ -249,7 +248,7 @@ void compare_starts(Comparer& c, const Profile& a, const Profile& b) {
     const char* side = a.starts.empty() ? "old" : "new";
     return c.skip("connect", a.starts.empty() && b.starts.empty()
                                  ? "Neither capture has the start of a connection."
-                                 : fmt::format("The {} capture has the start of no connection.", side));
+                                 : format_text("The {} capture has the start of no connection.", side));
   }
   if (c.scope.recordings || lacks_frequent_value(c, a.starts, b.starts)) {
     add_sets(c, "connect", "first calls of a connection", keys_of(a.starts), keys_of(b.starts), Significance::high,

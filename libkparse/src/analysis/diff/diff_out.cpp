@@ -5,10 +5,8 @@
 #include <array>
 #include <map>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "analysis/common/check_result.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis::diff {
 namespace {
@@ -44,7 +42,7 @@ std::string shown(const Difference& d, const Value& v) {
   constexpr std::size_t most = 6;
   for (std::size_t i = 0; i < v.items.size() && i < most; ++i)
     text += (i ? " | " : "") + with_unit(d, printable(v.items[i]));
-  if (v.items.size() > most) text += fmt::format(" and {} more", v.items.size() - most);
+  if (v.items.size() > most) text += format_text(" and {} more", v.items.size() - most);
   return text;
 }
 
@@ -54,7 +52,7 @@ Style style(Significance s) noexcept {
 
 void compose_difference(Page& page, const Difference& d) {
   page.heading(
-      fmt::format("{} {:<8} {}", styled(style(d.significance), fmt::format("{:<6}", name_of(d.significance))), d.what,
+      format_text("{} {:<8} {}", styled(style(d.significance), format_text("{:<6}", name_of(d.significance))), d.what,
                   styled(Style::bold, d.what == "connect" ? "first requests of a connection" : printable(d.path))));
   page.line(7, "old  {}", shown(d, d.before));
   page.line(7, "new  {}", shown(d, d.after));
@@ -75,7 +73,7 @@ void compose_differences(Page& page, const std::vector<Difference>& all) {
   if (others.empty()) return;
   page.title("Smaller changes of the same kinds (--format json has their figures)");
   for (const auto& [what, paths] : others)
-    page.paragraph(fmt::format("{}", fmt::join(paths, ", ")), 2, fmt::format("{:<9}", what));
+    page.paragraph(join_text(paths, ", "), 2, format_text("{:<9}", what));
 }
 
 /// Empty for the kinds whose reason already says what was not compared.
@@ -95,7 +93,7 @@ void compose_not_compared(Page& page, const std::vector<NotCompared>& all) {
   for (std::size_t i = 0; i < all.size(); ++i) {
     if (const std::string_view kind = skipped_kind_text(all[i].what); !kind.empty()) kinds.push_back(kind);
     if (i + 1 < all.size() && all[i + 1].reason == all[i].reason) continue;
-    const std::string affected = kinds.empty() ? "" : fmt::format(" This affects {}.", fmt::join(kinds, ", "));
+    const std::string affected = kinds.empty() ? "" : format_text(" This affects {}.", join_text(kinds, ", "));
     page.paragraph(printable(all[i].reason) + affected, 4, "  - ");
     kinds.clear();
   }
@@ -136,7 +134,7 @@ void describe(Fields& f, const Comparison& comparison) {
 void compose(Page& page, const Comparison& comparison) {
   page.section("diff");
   if (!comparison.doubt.empty() && comparison.failures() == 0)
-    page.paragraph(fmt::format("The result is inconclusive: {}.", printable(comparison.doubt)), 0);
+    page.paragraph(format_text("The result is inconclusive: {}.", printable(comparison.doubt)), 0);
   if (comparison.differences.empty()) {
     page.line(0, "No significant differences{}.", comparison.not_compared.empty() ? "" : " in what was compared");
   } else {

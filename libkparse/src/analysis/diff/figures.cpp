@@ -6,9 +6,9 @@
 #include <string_view>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "analysis/render/time_format.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "model/consumers/offsets.h"
 #include "protocol/dump/record_match.h"
 
@@ -40,7 +40,7 @@ double number_in(const Json& value) {
 double number_at(const Json& object, const char* name) { return number_in(member(object, name)); }
 
 std::string text_in(const Json& value) {
-  if (value.IsInt64()) return fmt::to_string(value.GetInt64());
+  if (value.IsInt64()) return std::to_string(value.GetInt64());
   return value.IsString() ? std::string(value.GetString(), value.GetStringLength()) : std::string();
 }
 
@@ -88,7 +88,7 @@ double seconds_of(const Json& report, const Period& period) {
     const double last = std::min(to, time_at(input, "lastTime").value_or(0));
     if (first < last) spans.emplace_back(first, last);
   }
-  std::ranges::sort(spans);
+  sort_rows(spans);
   double seconds = 0;
   double end = -largest_figure;
   for (const auto& [first, last] : spans) {
@@ -198,7 +198,7 @@ class FigureReader {
     std::string name = topic_of(row);
     const auto clusters = topic_clusters_.find(name);
     if (clusters == topic_clusters_.end() || clusters->second.size() < 2 || clusters->second.contains("")) return name;
-    return fmt::format("{} (cluster {})", name, cluster_of(row, only_cluster_));
+    return format_text("{} (cluster {})", name, cluster_of(row, only_cluster_));
   }
 
   bool is_wanted(const Json& row) const {
@@ -323,7 +323,7 @@ class FigureReader {
   /// Which of two groups with one name has the plain label differs from capture to capture.
   ReaderFigures& reader_of(const Json& row, const std::string& label) {
     const std::string cluster = by_cluster_ ? text_at(row, "clusterId") : "";
-    return out_.readers[cluster.empty() ? label : fmt::format("{} (cluster {})", model::name_in_label(label), cluster)];
+    return out_.readers[cluster.empty() ? label : format_text("{} (cluster {})", model::name_in_label(label), cluster)];
   }
 
   void read_readers() {

@@ -5,9 +5,8 @@
 #include <string_view>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "analysis/render/text.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis::diff {
 namespace {
@@ -145,15 +144,15 @@ class MemberTypes {
   [[nodiscard]] std::string check(const JsonValue& value, std::string_view type, int depth) const {
     if (type.empty() || depth > deepest_member) return {};
     if (const auto [fits, wanted] = has_type(value, type); !fits)
-      return fmt::format(" is {}, but must be {}", found_type(value), wanted);
+      return format_text(" is {}, but must be {}", found_type(value), wanted);
     for (rapidjson::SizeType i = 0; value.IsArray() && i < value.Size(); ++i)
       if (const std::string wrong = check(value[i], type.substr(1), depth + 1); !wrong.empty())
-        return fmt::format("[{}]{}", i, wrong);
+        return format_text("[{}]{}", i, wrong);
     if (!value.IsObject()) return {};
     for (const auto& item : value.GetObject()) {
       const std::string_view name(item.name.GetString(), item.name.GetStringLength());
       if (const std::string wrong = check(item.value, type_in(type, name), depth + 1); !wrong.empty())
-        return fmt::format(".{}{}", printable(name), wrong);
+        return format_text(".{}{}", printable(name), wrong);
     }
     return {};
   }

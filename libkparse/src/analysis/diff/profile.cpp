@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/diff/profile.h"
+#include "base/support/format.h"
 #include "protocol/decode/misread.h"
 
 #include <algorithm>
-
-#include <fmt/format.h>
 
 namespace kparse::analysis::diff {
 namespace {
@@ -86,8 +85,8 @@ struct FieldSink : Sink {
   }
   void null(NodeId n, Bytes) { take(n, "null"); }
   void boolean(NodeId n, bool v, Bytes) { take(n, v ? "true" : "false"); }
-  void integer(NodeId n, std::int64_t v, Bytes) { take(n, fmt::format("{}", v)); }
-  void string(NodeId n, std::string_view v, Bytes) { take(n, fmt::format("\"{}\"", v.substr(0, 64))); }
+  void integer(NodeId n, std::int64_t v, Bytes) { take(n, format_text("{}", v)); }
+  void string(NodeId n, std::string_view v, Bytes) { take(n, format_text("\"{}\"", v.substr(0, 64))); }
 };
 
 }  // namespace
@@ -110,7 +109,7 @@ void ProfileObserver::begin_request(const ConversationInfo& c, const Request& r)
     if (!c.syn_seen && r.api->name != "ApiVersions") start.count = first_calls;
   }
   if (start.count < first_calls) {
-    std::string call = fmt::format("{} v{}", r.api->name, r.version);
+    std::string call = format_text("{} v{}", r.api->name, r.version);
     if (call != start.last) {  // how often in a row depends on the work
       start.calls += (start.calls.empty() ? "" : ", ") + call;
       start.last = std::move(call);

@@ -4,9 +4,8 @@
 #include <cmath>
 #include <string_view>
 
-#include <fmt/format.h>
-
 #include "analysis/diff/comparer.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis::diff {
 namespace {
@@ -58,10 +57,10 @@ void limit_rates(Comparer& c, double factor, std::string reason) {
 void check_length(Comparer& c, const Figures& f, std::string_view side) {
   const double shown = std::floor(10 * f.seconds) / 10;
   if (f.seconds < least_rate_seconds) {
-    limit_rates(c, 0, fmt::format("The {} capture is too short for rates ({:.1f} s).", side, shown));
+    limit_rates(c, 0, format_text("The {} capture is too short for rates ({:.1f} s).", side, shown));
   } else if (f.seconds < short_seconds) {
     limit_rates(c, coarse_rate_factor,
-                fmt::format("The {} capture is short ({:.1f} s), so only rates that changed by a factor of {} count.",
+                format_text("The {} capture is short ({:.1f} s), so only rates that changed by a factor of {} count.",
                             side, shown, coarse_rate_factor));
   }
 }
@@ -69,9 +68,9 @@ void check_length(Comparer& c, const Figures& f, std::string_view side) {
 void check_loss(Comparer& c, const Figures& f, std::string_view side) {
   const double missing = missing_share(f);
   bool& records = &f == &c.before ? c.scope.old_records : c.scope.new_records;
-  const std::string lacks = fmt::format("The {} capture dropped about {:.0f} % of the bytes", side, 100 * missing);
+  const std::string lacks = format_text("The {} capture dropped about {:.0f} % of the bytes", side, 100 * missing);
   if (mostly_one_way(f)) {
-    const std::string reason = fmt::format("The {} capture has only one direction of most connections.", side);
+    const std::string reason = format_text("The {} capture has only one direction of most connections.", side);
     records = false;
     if (entry(f.seen, "requests") < entry(f.seen, "responses")) {
       c.scope.traffic = false;
@@ -83,14 +82,14 @@ void check_loss(Comparer& c, const Figures& f, std::string_view side) {
     limit_rates(c, 0, lacks + ".");
   } else if (missing > most_loss_for_rates) {
     limit_rates(c, coarse_rate_factor,
-                fmt::format("{}, so only rates that changed by a factor of {} count.", lacks, coarse_rate_factor));
+                format_text("{}, so only rates that changed by a factor of {} count.", lacks, coarse_rate_factor));
   }
   if (f.lost_share > most_loss_for_records || entry(f.seen, "lostBytes") > most_loss_for_records * f.bytes ||
       entry(f.seen, "batchesUnread") > most_loss_for_records * entry(f.seen, "batches")) {
     records = false;
     for (const char* what : {"rate", "lag", "header", "codec"})
       c.skip(what,
-             fmt::format("The {} capture lacks records. Their rates and lag are not compared, and their headers and "
+             format_text("The {} capture lacks records. Their rates and lag are not compared, and their headers and "
                          "codecs only in the topics that both sides show.",
                          side));
   }
@@ -101,7 +100,7 @@ void check_encryption(Comparer& c) {
   const double b = encrypted_share(c.after);
   if (a > 0 || b > 0)
     c.skip("encrypted",
-           fmt::format("Messages in TLS that was not decrypted: {} % of the old bytes and {} % of the new.",
+           format_text("Messages in TLS that was not decrypted: {} % of the old bytes and {} % of the new.",
                        rounded(100 * a), rounded(100 * b)));
   if (std::abs(a - b) <= most_encryption_change) return;
   c.scope.traffic = c.scope.old_records = c.scope.new_records = false;
@@ -115,13 +114,13 @@ void check_encryption(Comparer& c) {
 
 void check_members(Comparer& c, const Figures& f, std::string_view side) {
   const auto lacks = [&](std::string_view what) {
-    return fmt::format("The {} report has no {}: it is from an earlier release, or was made with --brief.", side, what);
+    return format_text("The {} report has no {}: it is from an earlier release, or was made with --brief.", side, what);
   };
   if (!f.has_timeline) {
     c.skip("lag", lacks("lag"));
     c.skip("bursts", lacks("timeline") + " A burst may look like a change of rate.");
   } else if (!f.has_readers) {
-    c.skip("lag", fmt::format("The {} report does not say how long records waited, so lag is compared only in records.",
+    c.skip("lag", format_text("The {} report does not say how long records waited, so lag is compared only in records.",
                               side));
   }
 }
@@ -137,7 +136,7 @@ void check_requests(Comparer& c) {
   c.scope.messages = a > 0 && b > 0;
   if (c.scope.messages) return;
   if (a == b) return c.skip("messages", "Neither side has a Kafka request that could be read.");
-  c.skip("messages", fmt::format("The {} side has no Kafka request that could be read.", a > 0 ? "new" : "old"));
+  c.skip("messages", format_text("The {} side has no Kafka request that could be read.", a > 0 ? "new" : "old"));
   c.add({"loss", "requests", Value::of(a), Value::of(b), Significance::high, one_side_only, "requests"});
 }
 

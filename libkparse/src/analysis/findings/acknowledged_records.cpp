@@ -6,11 +6,10 @@
 // baseline entry for a notice does not hide the error that complete-history makes of it.
 #include <string>
 
-#include <fmt/format.h>
-
 #include "analysis/common/phrases.h"
 #include "analysis/findings/findings_out.h"
 #include "analysis/render/human.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis {
 namespace {
@@ -19,7 +18,7 @@ std::string count_with_verb(std::uint64_t count) { return count == 0 ? "none was
 
 std::string harm_to(const AcknowledgedRecords& records) {
   if (records.lost > 0 || records.stored_twice > 0 || records.changed > 0)
-    return fmt::format(" The capture shows {} lost, {} stored twice and {} changed.", human_count(records.lost),
+    return format_text(" The capture shows {} lost, {} stored twice and {} changed.", human_count(records.lost),
                        human_count(records.stored_twice), human_count(records.changed));
   return records.seen_again > 0 ? " The capture shows none lost, stored twice or changed." : "";
 }
@@ -29,21 +28,21 @@ std::string unknown_of(const AcknowledgedRecords& records) {
     return "";
   // A record can be in several counts, so the rest has no exact number.
   if (records.lost > 0 || records.stored_twice > 0 || records.changed > 0) return " Nothing is known of any others.";
-  if (records.seen_again == 0) return fmt::format(" Nothing more is known of {}.", records.count == 1 ? "it" : "them");
-  return fmt::format(" Nothing is known of the other {}.", human_count(records.count - records.seen_again));
+  if (records.seen_again == 0) return format_text(" Nothing more is known of {}.", records.count == 1 ? "it" : "them");
+  return format_text(" Nothing is known of the other {}.", human_count(records.count - records.seen_again));
 }
 
 }  // namespace
 
 std::string what_held(const AcknowledgedRecords& records) {
   if (records.count == 0) return "";
-  std::string text = fmt::format("Of {}, {} seen again in a consumer's fetch",
+  std::string text = format_text("Of {}, {} seen again in a consumer's fetch",
                                  plural(records.count, "acknowledged record"), count_with_verb(records.seen_again));
   if (records.uncompared > 0)
-    text += fmt::format(", but the contents of {} could not be compared", human_count(records.uncompared));
+    text += format_text(", but the contents of {} could not be compared", human_count(records.uncompared));
   text += '.' + harm_to(records) + unknown_of(records);
   if (records.forgotten > 0)
-    text += fmt::format(" For lack of room, {} not followed to the end.", count_with_verb(records.forgotten));
+    text += format_text(" For lack of room, {} not followed to the end.", count_with_verb(records.forgotten));
   if (records.filtered)
     text += " Filters on clients, groups and topics do not limit these counts, but other filters do.";
   if (records.per_part) text += " Writes and fetches were compared only within each shard or saved summary.";

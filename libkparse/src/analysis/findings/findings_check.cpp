@@ -3,11 +3,10 @@
 #include <algorithm>
 #include <optional>
 
-#include <fmt/format.h>
-
 #include "analysis/common/blind_spot.h"
 #include "analysis/findings/findings_out.h"
 #include "analysis/render/human.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis {
 
@@ -28,7 +27,7 @@ CheckResult check_of_findings(const Summary& summary) {
   if (outcome.doubt.empty()) outcome.doubt = blind_spot_in_batches(summary);
   if (worst) outcome.found = kparse::name_of(*worst);
   if (undecided > 0) {
-    outcome.selection_doubt = fmt::format("the capture does not show whether {} the selection",
+    outcome.selection_doubt = format_text("the capture does not show whether {} the selection",
                                           plural(undecided, "finding concerns", "findings concern"));
   }
   CheckResult check = check_result(summary.run, std::move(outcome));

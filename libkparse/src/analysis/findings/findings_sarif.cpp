@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <map>
 
-#include <fmt/format.h>
-
 #include "analysis/findings/findings_out.h"
 #include "analysis/findings/fingerprint.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "checks/lint/responses/guarantee_tables.h"
 #include "analysis/render/human.h"
 #include "kparse/version.h"
@@ -42,7 +42,7 @@ std::string uri_of(std::string_view file) {
   if (file == "-") return "stdin";
   std::string uri;
   if (platform::root_of(file).find(':') == 1) {  // A drive letter.
-    uri = fmt::format("file:///{}", file.substr(0, 2));
+    uri = format_text("file:///{}", file.substr(0, 2));
     file.remove_prefix(2);
   }
   for (const char byte : file) {
@@ -52,7 +52,7 @@ std::string uri_of(std::string_view file) {
     if (plain)
       uri += static_cast<char>(c);
     else
-      uri += fmt::format("%{:02X}", c);
+      uri += format_text("%{:02X}", c);
   }
   return uri;
 }
@@ -61,7 +61,7 @@ std::string uri_of(std::string_view file) {
 std::string hash_of(std::string_view bytes) {
   std::uint64_t h = 14695981039346656037u;
   for (const unsigned char c : bytes) h = (h ^ c) * 1099511628211u;
-  return fmt::format("{:016x}", h);
+  return format_text("{:016x}", h);
 }
 
 void message(JsonWriter& json, std::string_view name, std::string_view value) {
@@ -140,12 +140,12 @@ void location(JsonWriter& json, std::size_t id, const Stamp& at, const Finding& 
   json.key("logicalLocations");
   json.begin_array();
   json.begin_object();
-  text(json, "name", fmt::format("packet {}", at.packet));
+  text(json, "name", format_text("packet {}", at.packet));
   // The packets of a contradiction are often on different connections.
   const bool in_conversation = f.in_conversation && (id == 0 || lint::evidence_of(f) == nullptr);
   text(json, "fullyQualifiedName",
-       in_conversation ? fmt::format("conversation {}/packet {}", f.conversation, at.packet)
-                       : fmt::format("packet {}", at.packet));
+       in_conversation ? format_text("conversation {}/packet {}", f.conversation, at.packet)
+                       : format_text("packet {}", at.packet));
   text(json, "kind", "packet");
   json.end_object();
   json.end_array();
@@ -179,7 +179,7 @@ void result(JsonWriter& json, const Finding& f, std::size_t rule_index, const Fo
   text(json, "kparse/v2", hash);
   // A dismissed alert about a harmless finding must not hide a harmful one.
   const std::string line_hash = f.injected ? hash_of(hash + "injected") : f.harmless || f.unproven ? hash_of(hash + "harmless") : hash;
-  text(json, "primaryLocationLineHash", fmt::format("{}:{}", line_hash, ++hashes[line_hash]));
+  text(json, "primaryLocationLineHash", format_text("{}:{}", line_hash, ++hashes[line_hash]));
   json.end_object();
   json.key("properties");
   json.begin_object();
@@ -218,7 +218,7 @@ void write_run(JsonWriter& json, const Found& found, const CheckResult& check) {
   const auto by_id = [](const RuleInfo* a, const RuleInfo* b) { return a->id < b->id; };
   std::vector<const RuleInfo*> rules;
   for (const Finding& f : found.all.findings) rules.push_back(f.rule);
-  std::sort(rules.begin(), rules.end(), by_id);
+  sort_rows(rules, by_id);
   rules.erase(std::unique(rules.begin(), rules.end()), rules.end());
 
   json.begin_object();

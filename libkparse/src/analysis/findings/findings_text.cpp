@@ -5,12 +5,10 @@
 #include <string>
 #include <vector>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "analysis/common/phrases.h"
 #include "analysis/findings/findings_out.h"
 #include "analysis/render/human.h"
+#include "base/support/format.h"
 #include "checks/lint/responses/guarantee_tables.h"
 #include "checks/lint/text/settings.h"
 
@@ -27,7 +25,7 @@ std::string counts(const Found& found) {
     const auto n = std::count_if(found.all.findings.begin(), found.all.findings.end(),
                                  [s](const Finding& f) { return f.severity() == s; });
     if (n == 0) continue;
-    text += fmt::format("{}{} {}{}", text.empty() ? "" : ", ", human_count(static_cast<std::uint64_t>(n)), name_of(s),
+    text += format_text("{}{} {}{}", text.empty() ? "" : ", ", human_count(static_cast<std::uint64_t>(n)), name_of(s),
                         n > 1 && s != Severity::info ? "s" : "");
   }
   return found.all.left_out > 0 ? "At least " + text : text;
@@ -43,7 +41,7 @@ std::string places(const Finding& f, const Found& found) {
     text += i == 0 ? " " : ", ";
     text += std::to_string(at.packet);
     if (several && (i + 1 == packets.size() || packets[i + 1].file != at.file))
-      text += fmt::format(" of {}", printable(found.capture(at)));
+      text += format_text(" of {}", printable(found.capture(at)));
   }
   const std::size_t occurrences = f.places.size() - (lint::evidence_of(f) ? 1 : 0);
   return f.count > occurrences ? "first in " + text : text;
@@ -51,9 +49,9 @@ std::string places(const Finding& f, const Found& found) {
 
 std::string where(const Finding& f, const Found& found) {
   std::string text = places(f, found);
-  if (!f.client.empty()) text += fmt::format("  ·  {}", printable(f.client));
-  if (!f.client_id.empty()) text += fmt::format(" \"{}\"", printable(f.client_id));
-  if (!f.server.empty()) text += fmt::format(" → {}", printable(f.server));
+  if (!f.client.empty()) text += format_text("  ·  {}", printable(f.client));
+  if (!f.client_id.empty()) text += format_text(" \"{}\"", printable(f.client_id));
+  if (!f.server.empty()) text += format_text(" → {}", printable(f.server));
   return text;
 }
 
@@ -85,16 +83,16 @@ std::string printed_totals(const std::vector<Finding>& findings) {
   if (rules.empty()) return "";
   std::vector<std::string> totals;
   for (const auto& [id, counts] : rules)
-    if (counts.second > counts.first) totals.push_back(fmt::format("{} ×{}", id, human_count(counts.second)));
+    if (counts.second > counts.first) totals.push_back(format_text("{} ×{}", id, human_count(counts.second)));
   const std::string text = "A finding that was printed above appears again only with new facts.";
-  return totals.empty() ? text : fmt::format("{} Some occurred again, in total: {}.", text, fmt::join(totals, ", "));
+  return totals.empty() ? text : format_text("{} Some occurred again, in total: {}.", text, join_text(totals, ", "));
 }
 
 std::string heading(const RuleInfo& rule, Severity level, std::uint64_t times) {
   const std::string_view severity = name_of(level);
-  return fmt::format("{}{:{}}  {}{}", styled(style_of(level), severity), "", 7 - severity.size(),
+  return format_text("{}{:{}}  {}{}", styled(style_of(level), severity), "", 7 - severity.size(),
                      styled(Style::bold, rule.id),
-                     times > 1 ? styled(Style::dim, fmt::format("  ×{}", human_count(times))) : "");
+                     times > 1 ? styled(Style::dim, format_text("  ×{}", human_count(times))) : "");
 }
 
 }  // namespace
@@ -141,12 +139,12 @@ std::vector<std::string> unsaid(const Findings& found) {
       continue;
     }
     if (l.name.ends_with("search steps")) {
-      all.push_back(fmt::format("The search for mistakes reached its limit, so {} may lack an explanation.",
+      all.push_back(format_text("The search for mistakes reached its limit, so {} may lack an explanation.",
                                 plural(l.left_out, "malformed message")));
       continue;
     }
     const std::string rule = l.name.substr(0, l.name.find(": "));
-    all.push_back(fmt::format("{} table of {} reached its limit of {}, so {} not checked.",
+    all.push_back(format_text("{} table of {} reached its limit of {}, so {} not checked.",
                               rule.starts_with("KP-") ? rule + ": its" : "Several rules: their",
                               l.name.substr(std::min(rule.size() + 2, l.name.size())), human_count(l.limit),
                               plural(l.left_out, "occurrence was", "occurrences were")));
@@ -157,11 +155,11 @@ std::vector<std::string> unsaid(const Findings& found) {
 void compose(Page& page, const Found& found, bool all, bool list_infos, const CheckResult& check) {
   page.section("findings");
   const auto of_baseline =
-      found.all.known == 0 ? std::string() : fmt::format("; {} hidden by the baseline", human_count(found.all.known));
+      found.all.known == 0 ? std::string() : format_text("; {} hidden by the baseline", human_count(found.all.known));
   const char* const none = found.all.left_out > 0 ? "No findings were kept" : "Nothing found";
   page.line(0, "{}{}.", found.all.findings.empty() ? none : counts(found), of_baseline);
   if (!check.doubt.empty())
-    page.paragraph(fmt::format("{}: {}.",
+    page.paragraph(format_text("{}: {}.",
                                found.all.findings.empty() || found.all.findings.front().severity() < Severity::warning
                                    ? "The result is inconclusive"
                                    : "There may be more",
@@ -206,7 +204,7 @@ void compose(Page& page, const Found& found, bool all, bool list_infos, const Ch
       }
       if (printed == 0 && has_own_advice(*rule) && findings.front()->severity() == rule->severity &&
           !std::ranges::all_of(findings, needs_no_advice))
-        page.paragraph(printable(for_any_client(rule->fix)), 9, fmt::format("      {}  ", styled(Style::green, "▸")));
+        page.paragraph(printable(for_any_client(rule->fix)), 9, format_text("      {}  ", styled(Style::green, "▸")));
     }
   }
   std::vector<std::string> more = unsaid(found.all);
@@ -219,15 +217,15 @@ std::string finding_line(const Finding& f, bool color) {
   const Painter paint(color);
   const Stamp& at = f.places.front();
   std::string excerpts;
-  for (const std::string& line : excerpt_lines(f)) excerpts += fmt::format("{:14}{}\n", "", line);
-  return fmt::format("{}  {}  {}  {} (packet {})\n{}", rfc3339(at.time_ns).substr(11, 12),
+  for (const std::string& line : excerpt_lines(f)) excerpts += format_text("{:14}{}\n", "", line);
+  return format_text("{}  {}  {}  {} (packet {})\n{}", rfc3339(at.time_ns).substr(11, 12),
                      paint(style_of(f.severity()), name_of(f.severity())), paint(Style::bold, f.rule->id),
                      printable(marked_message(f)), at.packet, excerpts);
 }
 
 std::string advice_line(const Finding& f, bool color) {
   if (!has_own_advice(*f.rule) || f.severity() != f.rule->severity || needs_no_advice(&f)) return "";
-  return fmt::format("{:14}{}  {}\n", "", Painter(color)(Style::green, "▸"), printable(for_any_client(f.rule->fix)));
+  return format_text("{:14}{}  {}\n", "", Painter(color)(Style::green, "▸"), printable(for_any_client(f.rule->fix)));
 }
 
 /// "2 rules warn", or nothing.
@@ -262,7 +260,7 @@ void compose_top(Page& page, const Found& found, const RunStats& run) {
   for (std::size_t i = 0; i < std::min(rules.size(), shown_at_the_top); ++i, ++shown) {
     const auto& [f, times] = rules[i];
     page.line(2, "{}  {}{}", time_of_day(f->places.front().time_ns, run), styled(style_of(f->severity()), f->rule->id),
-              times > 1 ? fmt::format(" ×{}, first occurrence:", human_count(times)) : "");
+              times > 1 ? format_text(" ×{}, first occurrence:", human_count(times)) : "");
     page.paragraph(printable(marked_message(*f)), 6);
     page.line(6, Style::dim, where(*f, found));
   }

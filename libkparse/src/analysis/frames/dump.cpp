@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: MIT
 // kparse dump: every frame decoded to the last field.
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <sstream>
@@ -14,6 +13,7 @@
 #include "analysis/render/json_text.h"
 #include "analysis/render/reflow.h"
 #include "analysis/render/text.h"
+#include "base/support/format.h"
 #include "checks/diagnose/diagnoser.h"
 #include "checks/lint/connections/header_tags.h"
 #include "kparse/api_key.h"
@@ -81,9 +81,9 @@ class Dump final : public Observer {
     append_response_members(w_, options_.captures, c, r);
     heading(c, r.frame, "response", r.api, r.api_key, r.request_version, r.correlation_id);
     if (options_.format == Format::text && r.matched)
-      heading_ += r.timed() ? fmt::format("  request in packet {}, {:.3f} ms", r.request_first.packet,
+      heading_ += r.timed() ? format_text("  request in packet {}, {:.3f} ms", r.request_first.packet,
                                           static_cast<double>(r.latency_ns) / 1e6)
-                            : fmt::format("  request in packet {}", r.request_first.packet);
+                            : format_text("  request in packet {}", r.request_first.packet);
     Context& context = contexts_[c];
     std::pair<int, int> inner{-1, -1};
     if (r.matched) inner = context.inner.take(r.serial).value_or(inner);
@@ -117,7 +117,7 @@ class Dump final : public Observer {
     if (!start(c, t.frame)) return;
     append_sasl_members(w_, options_.captures, c, t, options_.show_secrets);
     heading(c, t.frame.from, t.frame.first, t.frame.completed.time_ns,
-            fmt::format("SASL token, {} bytes", t.frame.size));
+            format_text("SASL token, {} bytes", t.frame.size));
     append_error_member(w_, t.frame.error);
     finish(t.frame, {.unknown_body = "token"});
   }
@@ -127,7 +127,7 @@ class Dump final : public Observer {
     if (!start(!selection_ || selection_->shows_remarks())) return;
     append_gap_members(w_, options_.captures, c, g);
     heading(c, g.from, g.at, g.at.time_ns,
-            fmt::format("{} bytes {} at offset {}", g.bytes, g.cut ? "cut" : "lost", g.offset));
+            format_text("{} bytes {} at offset {}", g.bytes, g.cut ? "cut" : "lost", g.offset));
     finish();
   }
 
@@ -193,16 +193,16 @@ class Dump final : public Observer {
     if (options_.format != Format::text) return;
     w_.truncate(1);  // the heading stands for the members so far
     const bool up = from == Side::client;
-    heading_ = fmt::format("packet {}  {} UTC  connection {}  {} > {}  ", first.packet, human_time(time_ns), c.number,
+    heading_ = format_text("packet {}  {} UTC  connection {}  {} > {}  ", first.packet, human_time(time_ns), c.number,
                            up ? c.client : c.server, up ? c.server : c.client);
     heading_ += printable(what);
   }
   void heading(const ConversationInfo& c, const Frame& f, std::string_view kind, const Api* api, int key, int version,
                int id) {
     if (options_.format != Format::text) return;
-    const std::string name = api ? std::string(api->name) : key < 0 ? "of an unknown API" : fmt::format("API {}", key);
+    const std::string name = api ? std::string(api->name) : key < 0 ? "of an unknown API" : format_text("API {}", key);
     heading(c, f.from, f.first, f.completed.time_ns,
-            fmt::format("{} {}{} #{}  {} bytes", name, kind, version < 0 ? "" : fmt::format(" v{}", version), id,
+            format_text("{} {}{} #{}  {} bytes", name, kind, version < 0 ? "" : format_text(" v{}", version), id,
                         f.size + 4ull));
   }
 
@@ -321,7 +321,7 @@ class Dump final : public Observer {
     if (view_) {
       for (const Note& n : shown_ ? json_.notes() : std::span<const Note>()) {
         char path[256];
-        diagnosis_text_ += fmt::format("  {}{}{}: {}\n", name_of(n.rule), n.node == no_node ? "" : " at ",
+        diagnosis_text_ += format_text("  {}{}{}: {}\n", name_of(n.rule), n.node == no_node ? "" : " at ",
                                        n.node == no_node ? "" : path_of(n.node, path), message_of(n.rule));
       }
       return;
@@ -337,9 +337,9 @@ class Dump final : public Observer {
     // After a gap, the capture may have later bytes of the message, but they cannot be decoded.
     const std::string why_cut = frame.whole()
                                     ? ""
-                                    : fmt::format("the capture {} the message here; its last {} not shown",
+                                    : format_text("the capture {} the message here; its last {} not shown",
                                                   frame.error.code == Code::cut ? "has cut" : "lacks a part of",
-                                                  missing == 1 ? "byte is" : fmt::format("{} bytes are", missing));
+                                                  missing == 1 ? "byte is" : format_text("{} bytes are", missing));
     message.size = frame.size;
     message.bytes = frame.data;
     message.cut = !frame.whole();

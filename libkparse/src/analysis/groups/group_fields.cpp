@@ -5,6 +5,7 @@
 #include "analysis/common/phrases.h"
 #include "analysis/groups/group_out.h"
 #include "base/support/saturate.h"
+#include "base/support/sort_rows.h"
 #include "kparse/events.h"
 #include "kparse/json.h"
 #include "protocol/schema/credentials.h"
@@ -28,7 +29,7 @@ struct GroupFields {
 
   void tasks(const std::set<Task>& all) const { tasks(std::vector<Task>(all.begin(), all.end())); }
   void tasks(std::vector<Task> all) const {
-    std::ranges::sort(all);
+    sort_rows(all);
     std::map<std::pair<StreamsTask::Role, std::string>, std::vector<std::int32_t>> partitions;
     for (const Task& task : all) partitions[{task.role, task.subtopology}].push_back(task.partition);
     f.rows("assignment", partitions, [&](const auto& entry) {

@@ -5,9 +5,9 @@
 
 #include "analysis/common/group_partitions.h"
 #include "analysis/common/members.h"
+#include "base/support/sort_rows.h"
 #include "protocol/dump/record_match.h"
 #include "kparse/analysis/summary.h"
-#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::groups {
 namespace {

@@ -6,10 +6,10 @@
 
 #include "base/support/saturate.h"
 
+#include "base/support/sort_rows.h"
 #include "protocol/decode/message_secrets.h"
 #include "protocol/schema/credentials.h"
 #include "protocol/schema/enums.h"
-#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::groups {
 

@@ -4,16 +4,15 @@
 #include <set>
 #include <tuple>
 
-#include <fmt/format.h>
-
 #include "analysis/common/members.h"
 #include "analysis/common/most_important.h"
 #include "analysis/common/phrases.h"
 #include "analysis/groups/group_out.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "kparse/events.h"
 #include "base/support/saturate.h"
 #include "analysis/render/human.h"
-#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::groups {
 namespace {
@@ -65,12 +64,12 @@ struct Printer {
     if (!a.told) return "";
     if (a.cut) return "too many partitions to list";
     if (!a.raw.empty() && g.protocol_type == "consumer")
-      return fmt::format("{} bytes that cannot be decoded (see kparse lint)", a.raw.size());
-    if (!a.raw.empty()) return fmt::format("{} bytes of {} data", a.raw.size(), printable(g.protocol_type));
+      return format_text("{} bytes that cannot be decoded (see kparse lint)", a.raw.size());
+    if (!a.raw.empty()) return format_text("{} bytes of {} data", a.raw.size(), printable(g.protocol_type));
     if (!a.tasks.empty()) {
       std::string text;
       for (const Task& t : a.tasks)
-        text += fmt::format("{}{} {}_{}", text.empty() ? "" : ", ", role_names[static_cast<int>(t.role)],
+        text += format_text("{}{} {}_{}", text.empty() ? "" : ", ", role_names[static_cast<int>(t.role)],
                             printable(t.subtopology), t.partition);
       return text;
     }
@@ -89,15 +88,15 @@ struct Printer {
   }
 
   std::string what(const Event& e) const {
-    const std::string times = e.count > 1 ? fmt::format(" ({} times)", human_count(e.count)) : "";
+    const std::string times = e.count > 1 ? format_text(" ({} times)", human_count(e.count)) : "";
     switch (e.what) {
       case What::join:
-        return e.reason.empty() ? "requested to join" : fmt::format("requested to join, saying \"{}\"", printable(e.reason));
+        return e.reason.empty() ? "requested to join" : format_text("requested to join, saying \"{}\"", printable(e.reason));
       case What::member_id:
         return "received a member id";
       case What::joined: {
         const bool leads = !e.leader.empty() && e.member && g.members[e.member - 1].member == e.leader;
-        return fmt::format("joined{}{}", leads ? " as leader" : "",
+        return format_text("joined{}{}", leads ? " as leader" : "",
                            e.protocol.empty() ? "" : ", " + printable(e.protocol));
       }
       case What::assigned: {
@@ -108,7 +107,7 @@ struct Printer {
       case What::owns:
         return "owns " + work(e.assignment);
       case What::epoch:
-        return fmt::format("moved to epoch {}", e.generation);
+        return format_text("moved to epoch {}", e.generation);
       case What::generation:
         return generation(e);
       case What::rebalance:
@@ -122,36 +121,36 @@ struct Printer {
         return "left temporarily (static member)";
       case What::removed: {
         const std::string by = e.by ? printable(g.people[e.by - 1].client_id) : "an unknown client";
-        return fmt::format("removed by {}{}", by, e.reason.empty() ? "" : ": " + printable(e.reason));
+        return format_text("removed by {}{}", by, e.reason.empty() ? "" : ": " + printable(e.reason));
       }
       case What::not_listed:
         if (e.generation < 0) return "no longer a member: " + printable(e.reason);
-        return fmt::format("no longer a member: missing from generation {}{}", e.generation,
+        return format_text("no longer a member: missing from generation {}{}", e.generation,
                            e.reason.empty() ? "" : " (" + printable(e.reason) + ")");
       case What::fenced:
-        return fmt::format("fenced: {} returned {}{}", api_of(e), error_text(e.error), times);
+        return format_text("fenced: {} returned {}{}", api_of(e), error_text(e.error), times);
       case What::status:
         return printable(e.reason);
       case What::error:
-        return fmt::format("{} returned {}{}{}", api_of(e), error_text(e.error),
+        return format_text("{} returned {}{}{}", api_of(e), error_text(e.error),
                            e.reason.empty() ? "" : " (" + printable(e.reason) + ")", times);
       case What::unanswered:
-        return fmt::format("no {} response in the capture", e.reason);
+        return format_text("no {} response in the capture", e.reason);
     }
     return "";
   }
 
   std::string generation(const Event& e) const {
     std::string text = e.members > 0
-                           ? fmt::format("rebalance {} ({}/{} synced)", e.synced >= e.members ? "complete" : "partly seen", e.synced, e.members)
-                           : fmt::format("rebalance partly seen ({} member{} synced)", e.synced, e.synced == 1 ? "" : "s");
+                           ? format_text("rebalance {} ({}/{} synced)", e.synced >= e.members ? "complete" : "partly seen", e.synced, e.members)
+                           : format_text("rebalance partly seen ({} member{} synced)", e.synced, e.synced == 1 ? "" : "s");
     if (e.standstill_ns >= 0) text += e.standstill_ns == 0 ? ", no pause" : ", paused " + human_duration(e.standstill_ns);
     if (e.moved_known) {
       // A cooperative move takes two generations, and the partition has no owner in the first.
       const auto unowned = static_cast<std::size_t>(std::ranges::count(e.moved, 0U, &Moved::to));
       if (e.moved.empty()) text += ", no partitions moved";
-      if (e.moved.size() > unowned) text += fmt::format(", {} moved", plural(e.moved.size() - unowned, "partition"));
-      if (unowned > 0) text += fmt::format(", {} unassigned", plural(unowned, "partition"));
+      if (e.moved.size() > unowned) text += format_text(", {} moved", plural(e.moved.size() - unowned, "partition"));
+      if (unowned > 0) text += format_text(", {} unassigned", plural(unowned, "partition"));
     }
     if (const std::vector<PartitionKey> twice = assigned_twice(e); !twice.empty())
       text += "; assigned to two members: " + partitions_text(twice, seen.topics);
@@ -199,13 +198,13 @@ struct Printer {
     const std::size_t most = all ? g.events.size() : std::min(events_shown, g.events.size());
     for (const std::size_t i : most_important(g.events, most, importance)) {
       const Event& e = g.events[i];
-      table.row({human_time(e.at.time_ns).substr(11), fmt::format("{}", e.first.packet),
-                 e.generation < 0 ? std::string() : fmt::format("{}", e.generation),
+      table.row({human_time(e.at.time_ns).substr(11), format_text("{}", e.first.packet),
+                 e.generation < 0 ? std::string() : format_text("{}", e.generation),
                  subject(e), styled(style(e), what(e))});
     }
     page.table(table, 4);
     if (most < g.events.size())
-      page.line(4, Style::dim, fmt::format("… {} more (see --all)", human_count(g.events.size() - most)));
+      page.line(4, Style::dim, format_text("… {} more (see --all)", human_count(g.events.size() - most)));
   }
 
   void members() const {
@@ -231,7 +230,7 @@ struct Printer {
           m.inferred.empty() ? work(a) : "at least " + partitions_text({m.inferred.begin(), m.inferred.end()}, seen.topics);
       std::string state = m.gone == "left for a while" ? "left temporarily" : m.gone;
       if (m.acquired > 0)
-        state += fmt::format("{}{} records acquired", state.empty() ? "" : ", ", human_count(m.acquired));
+        state += format_text("{}{} records acquired", state.empty() ? "" : ", ", human_count(m.acquired));
       table.row({short_member(static_cast<std::uint32_t>(&m - g.members.data()) + 1), p ? printable(p->client_id) : "",
                  p ? printable(p->address) : "",
                  p && !p->software.empty() ? printable(p->software + " " + p->software_version) : "",
@@ -239,7 +238,7 @@ struct Printer {
     }
     page.table(table, 4);
     if (!all && admitted > rows_shown)
-      page.line(4, Style::dim, fmt::format("… {} more (see --all)", admitted - rows_shown));
+      page.line(4, Style::dim, format_text("… {} more (see --all)", admitted - rows_shown));
   }
 
   void offsets() const {
@@ -258,13 +257,13 @@ struct Printer {
       const auto number = [](std::int64_t v) {
         return v < 0 ? std::string("–") : human_count(static_cast<std::uint64_t>(v));
       };
-      table.row({printable(seen.topics.label(l.partition.topic).shown()), fmt::format("{}", l.partition.partition),
+      table.row({printable(seen.topics.label(l.partition.topic).shown()), format_text("{}", l.partition.partition),
                  l.committed < 0 && l.none ? "none" : number(l.committed), number(l.end.offset), number(l.lag()),
                  l.commits ? human_count(l.commits) : "–", l.failed ? human_count(l.failed) : "–"});
     }
     page.table(table, 4);
     if (!all && rows.size() > rows_shown)
-      page.line(4, Style::dim, fmt::format("… {} more (see --all)", rows.size() - rows_shown));
+      page.line(4, Style::dim, format_text("… {} more (see --all)", rows.size() - rows_shown));
   }
 
   void deliveries() const {
@@ -287,30 +286,30 @@ struct Printer {
         const auto it = d.acknowledged.find(type);
         return it == d.acknowledged.end() ? std::string("–") : human_count(it->second);
       };
-      table.row({printable(seen.topics.label(key.topic).shown()), fmt::format("{}", key.partition),
+      table.row({printable(seen.topics.label(key.topic).shown()), format_text("{}", key.partition),
                  human_count(d.acquired), human_count(d.redelivered), of(1), of(2), of(3), of(4),
                  d.failed ? human_count(d.failed) : "–"});
     }
     page.table(table, 4);
     if (table.size() < rows.size())
-      page.line(4, Style::dim, fmt::format("… {} more (see --all)", human_count(rows.size() - table.size())));
+      page.line(4, Style::dim, format_text("… {} more (see --all)", human_count(rows.size() - table.size())));
   }
 
   void print() const {
     std::string head = styled(Style::bold, printable(name_shown(g)));
-    if (g.kind_known) head += fmt::format("  {} group", kparse::name_of(g.kind));
+    if (g.kind_known) head += format_text("  {} group", kparse::name_of(g.kind));
     if (!g.protocol_type.empty() && g.protocol_type != "consumer")
-      head += fmt::format(", {}", printable(g.protocol_type));
-    if (!g.protocol.empty()) head += fmt::format(", {}", printable(g.protocol));
+      head += format_text(", {}", printable(g.protocol_type));
+    if (!g.protocol.empty()) head += format_text(", {}", printable(g.protocol));
     for (const std::string& c : g.coordinators)
-      head += fmt::format("{}{}", &c == &*g.coordinators.begin() ? ", coordinator " : ", ", c);
+      head += format_text("{}{}", &c == &*g.coordinators.begin() ? ", coordinator " : ", ", c);
     page.section("group");
     page.heading(head);
     if (g.generations > 0) {
       page.line(2, "{} generation{}{}", g.generations, g.generations == 1 ? "" : "s",
                 g.standstill_ns < 0    ? ""
                 : g.standstill_ns == 0 ? ", no pause"
-                                       : fmt::format(", paused {} in total from first rejoin to last sync", human_duration(g.standstill_ns)));
+                                       : format_text(", paused {} in total from first rejoin to last sync", human_duration(g.standstill_ns)));
     } else if (g.kind == GroupKind::consumer && g.standstill_ns == 0) {
       page.line(2, "no partition was left without an owner");
     } else if (g.kind == GroupKind::consumer && g.standstill_ns > 0) {
@@ -370,7 +369,7 @@ void compose_overview(Page& page, const std::vector<OverviewRow>& rows, const Gr
   page.table(table, 2);
   if (rows.size() < total)
     page.line(2, Style::dim,
-              fmt::format("… {} more. Details follow for the first {} (--group NAME shows one group, --all every group)",
+              format_text("… {} more. Details follow for the first {} (--group NAME shows one group, --all every group)",
                           human_count(total - rows.size()), groups_detailed));
   if (std::ranges::any_of(rows, [](const OverviewRow& row) { return row.lag >= 0 && row.with_lag < row.partitions; }))
     page.line(2, Style::dim, "Only partitions whose offsets were captured are counted. A group may have more, and more lag.");

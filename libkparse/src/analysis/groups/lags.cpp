@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "analysis/common/people.h"
+#include "base/support/sort_rows.h"
 #include "kparse/analysis/groups.h"
 
 namespace kparse::analysis::groups {
@@ -47,8 +48,7 @@ std::vector<Lag> lags(const Group& g, const GroupsSeen& seen) {
     if (const auto end = seen.ends.find(key); end != seen.ends.end()) l.end = end->second;
     out.push_back(l);
   }
-  std::sort(out.begin(), out.end(),
-            [&](const Lag& a, const Lag& b) { return seen.topics.before(a.partition, b.partition); });
+  sort_rows(out, [&](const Lag& a, const Lag& b) { return seen.topics.before(a.partition, b.partition); });
   return out;
 }
 

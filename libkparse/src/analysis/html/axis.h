@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include <fmt/format.h>
+#include "base/support/format.h"
 
 namespace kparse::analysis::html {
 
@@ -22,13 +22,13 @@ inline constexpr int plot_height = 120;
 }
 
 [[nodiscard]] inline std::string short_number(double value) {
-  if (value >= 1e9) return fmt::format("{:g} G", value / 1e9);
-  if (value >= 1e6) return fmt::format("{:g} M", value / 1e6);
-  return value >= 1e3 ? fmt::format("{:g} k", value / 1e3) : fmt::format("{:g}", value);
+  if (value >= 1e9) return format_text("{:g} G", value / 1e9);
+  if (value >= 1e6) return format_text("{:g} M", value / 1e6);
+  return value >= 1e3 ? format_text("{:g} k", value / 1e3) : format_text("{:g}", value);
 }
 
 [[nodiscard]] inline std::string short_duration(double ms) {
-  return ms >= 1000 ? fmt::format("{:g} s", ms / 1000) : fmt::format("{:g} ms", ms);
+  return ms >= 1000 ? format_text("{:g} s", ms / 1000) : format_text("{:g} ms", ms);
 }
 
 /// Grid lines with labels, from 0 to `top`. With `durations`, the values are milliseconds.
@@ -37,7 +37,7 @@ inline constexpr int plot_height = 120;
   for (const int half : {0, 1, 2}) {
     const double value = top * half / 2;
     const int y = plot_height - half * plot_height / 2;
-    svg += fmt::format(R"(<line class="grid" x2="100%" y1="{0}" y2="{0}"/><text class="y" x="-6" y="{1}">{2}</text>)",
+    svg += format_text(R"(<line class="grid" x2="100%" y1="{0}" y2="{0}"/><text class="y" x="-6" y="{1}">{2}</text>)",
                        y, y + 4, durations && half > 0 ? short_duration(value) : short_number(value));
   }
   return svg;
@@ -62,7 +62,7 @@ struct AxisLabel {
   double free_if_narrow = -2 * margin, free_if_wide = -2 * margin;
   for (const AxisLabel& label : labels) {
     if (!takes_place(label, wide_plot, free_if_wide)) continue;
-    svg += fmt::format(R"(<text class="x{}" x="{:.2f}%" y="{}">{}</text>)",
+    svg += format_text(R"(<text class="x{}" x="{:.2f}%" y="{}">{}</text>)",
                        takes_place(label, narrow_plot, free_if_narrow) ? "" : " wide", label.percent, y, label.text);
   }
   return svg;

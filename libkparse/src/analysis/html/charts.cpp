@@ -8,8 +8,6 @@
 #include <numeric>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "analysis/common/most_important.h"
 #include "analysis/common/phrases.h"
 #include "analysis/html/axis.h"
@@ -18,6 +16,7 @@
 #include "analysis/render/human.h"
 #include "analysis/render/sparkline.h"
 #include "analysis/report/text_parts.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis::html {
 namespace {
@@ -63,7 +62,7 @@ class Charts {
     std::string svg;
     int height = 0;
     const auto add_lane = [&](std::string_view name) {
-      svg += fmt::format(R"(<rect class="track" y="{}" width="100%" height="8"/><text class="lane" y="{}">{}</text>)",
+      svg += format_text(R"(<rect class="track" y="{}" width="100%" height="8"/><text class="lane" y="{}">{}</text>)",
                          height + 13, height + 10, html_text(name));
       return (height += 28) - 15;
     };
@@ -74,7 +73,7 @@ class Charts {
       const auto [lane, added] = lanes.try_emplace(event->cause);
       if (added) lane->second = add_lane(event->cause);
       // The list above has the same events, so the keyboard skips the bars.
-      (failure ? failures : svg) += fmt::format(
+      (failure ? failures : svg) += format_text(
           R"(<a href="#event-{}" tabindex="-1"><rect class="{}" {} y="{}" height="8"><title>{}</title></rect></a>)",
           i + 1, failure ? "red" : "c7", extent_of(*event), lane->second,
           incidents::period_text(*event, view_.summary.run));
@@ -109,20 +108,20 @@ class Charts {
       for (const Point& point : all[i].points) top = std::max(top, point.value.value_or(0));
     }
     top = round_up(top);
-    out_ += fmt::format("<figure><figcaption><b>{}</b>", title);
+    out_ += format_text("<figure><figcaption><b>{}</b>", title);
     for (std::size_t n = 0; n < shown.size(); ++n)
       if (!is_zero(all[shown[n]]))
         out_ +=
-            fmt::format(R"(<span><i class="c{}"></i>{}</span>)", n, html_text(report::shown(all[shown[n]].name, 40)));
+            format_text(R"(<span><i class="c{}"></i>{}</span>)", n, html_text(report::shown(all[shown[n]].name, 40)));
     if (all.size() > shown.size())
-      out_ += fmt::format(R"(<span class="dim">{} smaller ones are not shown</span>)", all.size() - shown.size());
-    out_ += fmt::format(R"(<span class="dim">steps of {}</span>)",
+      out_ += format_text(R"(<span class="dim">{} smaller ones are not shown</span>)", all.size() - shown.size());
+    out_ += format_text(R"(<span class="dim">steps of {}</span>)",
                         steps.seconds() < 100 ? short_duration(steps.seconds() * 1000)
                                               : human_duration(std::llround(steps.seconds() * 1e9)));
     begin_plot(title, plot_height);
     bands();
     out_ += y_axis(top, durations);
-    out_ += fmt::format(R"(<svg height="{0}" viewBox="0 0 {1} {0}" preserveAspectRatio="none">)", plot_height,
+    out_ += format_text(R"(<svg height="{0}" viewBox="0 0 {1} {0}" preserveAspectRatio="none">)", plot_height,
                         view_.size());
     for (std::size_t n = 0; n < shown.size(); ++n)
       if (!is_zero(all[shown[n]])) path(all[shown[n]], n, plot_height / top);
@@ -152,12 +151,12 @@ class Charts {
       const std::string label =
           (bounded ? "≤ " : "&gt; ") +
           short_duration(static_cast<double>(Timeline::latency_bounds[bounded ? i : i - 1]) / 1e6);
-      out_ += fmt::format(R"(<text class="y" x="-6" y="{}">{}</text>)", y + 11, label);
+      out_ += format_text(R"(<text class="y" x="-6" y="{}">{}</text>)", y + 11, label);
       const Values counts = view_.counts(classes[i]);
       for (std::size_t x = 0; x < counts.size(); ++x) {
         const double count = counts[x].value_or(0);
         if (count <= 0) continue;
-        out_ += fmt::format(
+        out_ += format_text(
             R"(<rect class="heat" x="{:.3f}%" y="{}" width="{:.3f}%" height="{}" opacity="{:.2f}"><title>{}: {:.0f} {}</title></rect>)",
             percent_of_bucket(static_cast<double>(x)), y, percent_of_bucket(1), row_height - 1,
             0.2 + 0.8 * std::log1p(count) / std::log1p(top), bucket_time(x), count, label);
@@ -183,9 +182,9 @@ class Charts {
 
   void begin_plot(std::string_view title, int height) {
     out_ +=
-        fmt::format(R"(</figcaption><svg class="plot" height="{}" role="img" aria-label="{}">)", height + 20, title);
+        format_text(R"(</figcaption><svg class="plot" height="{}" role="img" aria-label="{}">)", height + 20, title);
     for (const double tick : ticks_)
-      out_ += fmt::format(R"(<line class="grid" x1="{0:.2f}%" x2="{0:.2f}%" y2="{1}"/>)", percent(tick), height + 4);
+      out_ += format_text(R"(<line class="grid" x1="{0:.2f}%" x2="{0:.2f}%" y2="{1}"/>)", percent(tick), height + 4);
   }
   void end_plot(int height) {
     std::vector<AxisLabel> labels;
@@ -201,7 +200,7 @@ class Charts {
   [[nodiscard]] std::string extent_of(const Incident& event) const {
     const double from = percent(static_cast<double>(event.start_ns) / 1e9);
     const double to = event.ongoing ? 100 : percent(static_cast<double>(event.end_ns) / 1e9);
-    return fmt::format(R"(x="{:.2f}%" width="{:.2f}%")", from, std::max(to - from, 0.6));
+    return format_text(R"(x="{:.2f}%" width="{:.2f}%")", from, std::max(to - from, 0.6));
   }
 
   /// Shades the failures. The group has one opacity, so that overlapping bands do not hide the lines.
@@ -209,7 +208,7 @@ class Charts {
     std::string rectangles;
     for (const auto& [event, failure] : events_)
       if (failure)
-        rectangles += fmt::format(R"(<rect class="red" {} height="{}"><title>{}</title></rect>)", extent_of(*event),
+        rectangles += format_text(R"(<rect class="red" {} height="{}"><title>{}</title></rect>)", extent_of(*event),
                                   plot_height, html_text(event->cause));
     if (!rectangles.empty()) out_ += R"(<g class="bands">)" + rectangles + "</g>";
   }
@@ -220,7 +219,7 @@ class Charts {
     std::string svg;
     for (std::size_t x = 0; x < counts.size(); ++x) {
       if (counts[x].value_or(0) <= 0) continue;
-      svg += fmt::format(R"(<circle class="c7" cx="{:.2f}%" cy="{}" r="4"><title>{}: {}</title></circle>)",
+      svg += format_text(R"(<circle class="c7" cx="{:.2f}%" cy="{}" r="4"><title>{}: {}</title></circle>)",
                          percent_of_bucket(static_cast<double>(x) + 0.5), y, bucket_time(x),
                          plural(static_cast<std::uint64_t>(std::min(counts[x].value_or(0), 1e18)), what));
     }
@@ -234,14 +233,14 @@ class Charts {
     for (std::size_t i = 0; i < line.points.size(); ++i) {
       const auto& [x, value] = line.points[i];
       if (!value) continue;
-      const std::string place = fmt::format("{} {:.1f}", x, plot_height - *value * pixels_per_unit);
+      const std::string place = format_text("{} {:.1f}", x, plot_height - *value * pixels_per_unit);
       const bool continues = i > 0 && measured(i - 1);
       lines += (continues ? "L" : "M") + place;
-      if (!continues && !measured(i + 1)) dots += fmt::format("M{}h0", place);
+      if (!continues && !measured(i + 1)) dots += format_text("M{}h0", place);
     }
     for (const auto& [style, data] : {std::pair("", &lines), std::pair(" dot", &dots)})
       if (!data->empty())
-        out_ += fmt::format(R"(<path class="c{}{}" d="{}"><title>{}</title></path>)", colour, style, *data,
+        out_ += format_text(R"(<path class="c{}{}" d="{}"><title>{}</title></path>)", colour, style, *data,
                             html_text(report::shown(line.name, 80)));
   }
 
@@ -270,7 +269,7 @@ std::string charts(const timeline::View& view, const std::vector<incidents::Time
     for (const timeline::BrokerRow& broker : view.nodes) lines.push_back({broker.name(), values_of(*broker.row)});
     return lines;
   };
-  const auto counts_by_broker = [&](std::uint64_t Counts::*member) {
+  const auto counts_by_broker = [&](std::uint64_t Counts::* member) {
     return by_broker([&](const timeline::Row& row) { return view.counts(row, member); });
   };
   std::vector<ChartLine> topics, groups, bytes;

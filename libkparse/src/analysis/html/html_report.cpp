@@ -6,12 +6,11 @@
 #include <string>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "analysis/html/charts.h"
 #include "analysis/html/sections.h"
 #include "analysis/render/html.h"
 #include "analysis/report/text_parts.h"
+#include "base/support/format.h"
 #include "html_assets.h"
 #include "kparse/convert.h"
 #include "kparse/version.h"
@@ -61,13 +60,13 @@ class TextSections {
 std::string hash_source(std::string_view hex) {
   std::array<std::uint8_t, 32> hash{};
   const bool valid = hex.size() == 2 * hash.size() && read_hex(hex, hash.data());
-  return valid ? fmt::format("'sha256-{}'", base64_text(hash)) : "'none'";
+  return valid ? format_text("'sha256-{}'", base64_text(hash)) : "'none'";
 }
 
 }  // namespace
 
 std::string page_head(const std::string& title) {
-  return fmt::format(R"(<!DOCTYPE html>
+  return format_text(R"(<!DOCTYPE html>
 <html lang="en"><head><meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src {}; script-src {}; img-src data:; base-uri 'none'; form-action 'none'">
 <meta name="viewport" content="width=device-width, initial-scale=1">
@@ -81,7 +80,7 @@ std::string page_head(const std::string& title) {
 }
 
 std::string page_end() {
-  return fmt::format(
+  return format_text(
       "</main>\n<footer>kparse {}. Times are in UTC. This page has no record keys, values or header values.</footer>\n"
       "<script>{}</script></body></html>\n",
       KPARSE_VERSION_STRING, assets::script);
@@ -120,10 +119,10 @@ void write_report(const Content& content, Output& out) {
   out.write(page_head((any ? html_text(content.incidents->list.front().cause) + " in " : "") +
                       html_text(report::files_shown(content.summary.run.inputs))));
   out.write("<body><header><h1>Kafka traffic report</h1>\n" + inputs + "</header>\n<nav>");
-  for (const Part& part : parts) out.write(fmt::format("<a href=\"#{}\">{}</a>", part.id, part.title));
+  for (const Part& part : parts) out.write(format_text("<a href=\"#{}\">{}</a>", part.id, part.title));
   out.write("</nav>\n<main>\n");
   for (const Part& part : parts)
-    out.write(fmt::format("<section id=\"{}\"><h2>{}</h2>\n{}</section>\n", part.id, part.title, part.html));
+    out.write(format_text("<section id=\"{}\"><h2>{}</h2>\n{}</section>\n", part.id, part.title, part.html));
   out.write(page_end());
 }
 

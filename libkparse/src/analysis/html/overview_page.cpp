@@ -6,16 +6,15 @@
 #include <optional>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "analysis/html/axis.h"
 #include "analysis/html/html_report.h"
 #include "analysis/html/sections.h"
 #include "analysis/render/html.h"
 #include "analysis/render/human.h"
 #include "analysis/render/shell.h"
-#include "analysis/render/sort_rows.h"
+#include "base/support/format.h"
 #include "base/support/saturate.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis::html {
 namespace {
@@ -36,7 +35,7 @@ std::optional<double> number_in(const sheets::FieldTree& cell) {
 }
 
 std::string paragraph(std::string_view label, const std::string& text) {
-  return text.empty() ? "" : fmt::format("<p>{}{}</p>", label, html_text(text));
+  return text.empty() ? "" : format_text("<p>{}{}</p>", label, html_text(text));
 }
 
 struct NumberColumn {
@@ -52,18 +51,18 @@ std::string details_of(const Capture& capture, const RenderOptions& options) {
   if (capture.rank == Rank::unreadable) return paragraph("", capture.remark);
   std::string html;
   for (const overview::FailureLine& line : capture.failures)
-    html += fmt::format(R"(<li class="failure"><div class="line">{}</div></li>)",
+    html += format_text(R"(<li class="failure"><div class="line">{}</div></li>)",
                         event_heading(true, line.period, line.kind, line.sentence));
   if (!html.empty()) html = R"(<ol class="events">)" + html + "</ol>";
   if (const std::size_t more = capture.failure_count - capture.failures.size(); more > 0)
-    html += paragraph("", fmt::format("Its report has {}.", plural(more, "more failure")));
+    html += paragraph("", format_text("Its report has {}.", plural(more, "more failure")));
   for (const std::string& caveat : capture.caveats) html += paragraph("", caveat);
   html += paragraph("", capture.row["notJudged"].text());
   for (const auto& [column, name] : {std::pair("errorFindings", "error"), {"warningFindings", "warning"}})
     if (const auto count = capture.row[column].as<std::uint64_t>(); count > 0)
       html += paragraph("", "Lint found " + plural(count, name) + '.');
   return html +
-         fmt::format("<p>Its whole report: <code>kparse report{}</code></p>",
+         format_text("<p>Its whole report: <code>kparse report{}</code></p>",
                      html_text(shell_words(options.lint_words) + capture_words({capture.row["capture"].text()})));
 }
 
@@ -71,16 +70,16 @@ std::string details_of(const Capture& capture, const RenderOptions& options) {
 void write_table(const std::vector<Listed>& listed, const RenderOptions& options, Output& out) {
   out.write(R"(<table class="captures"><thead><tr><th>Capture</th><th aria-sort="ascending">result</th>)"
             "<th>what happened</th><th>start</th>");
-  for (const NumberColumn& column : number_columns) out.write(fmt::format(R"(<th class="n">{}</th>)", column.title));
+  for (const NumberColumn& column : number_columns) out.write(format_text(R"(<th class="n">{}</th>)", column.title));
   out.write("</tr></thead>\n");
   for (const auto& [capture, name, number] : listed) {
-    out.write(fmt::format(R"(<tbody id="capture-{0}"><tr><td><details><summary>{1}</summary></details></td>)"
+    out.write(format_text(R"(<tbody id="capture-{0}"><tr><td><details><summary>{1}</summary></details></td>)"
                           R"(<td data-sort="{0}" class="bold {2}">{3}</td><td class="remark">{4}</td><td>{5}</td>)",
                           number, html_text(name), colour_of(capture->rank), overview::name_of(capture->rank),
                           html_text(capture->remark), capture->start_text()));
     for (const NumberColumn& column : number_columns)
-      out.write(fmt::format(R"(<td class="n" data-title="{}">{}</td>)", column.title, capture->figure(column.name)));
-    out.write(fmt::format("</tr><tr class=\"more\"><td colspan=\"{}\">{}</td></tr></tbody>\n",
+      out.write(format_text(R"(<td class="n" data-title="{}">{}</td>)", column.title, capture->figure(column.name)));
+    out.write(format_text("</tr><tr class=\"more\"><td colspan=\"{}\">{}</td></tr></tbody>\n",
                           4 + number_columns.size(), details_of(*capture, options)));
   }
   out.write("</table>\n");
@@ -115,17 +114,17 @@ std::string bar_chart(const std::vector<Listed>& in_time_order, std::string_view
     const double height = value ? std::max(*value / top * plot_height, *value > 0 ? 2.0 : 0.5) : 4;
     const std::string_view colour = capture->rank < Rank::unchecked ? colour_of(capture->rank) : "c0";
     // The table has the same figures, so the keyboard skips the bars.
-    svg += fmt::format(
+    svg += format_text(
         R"(<a href="#capture-{}" tabindex="-1"><rect class="{}" x="{:.2f}%" y="{:.1f}" width="{:.2f}%" height="{:.1f}"><title>{}: {}</title></rect></a>)",
         number, value ? colour : "c7", middle - width / 2, value ? plot_height - height : plot_height + 1, width,
         height, html_text(name),
         !value ? "not measured"
-        : rate ? fmt::format("{:.{}f} a second", *value, *value < 10 ? 3 : 0)
-               : fmt::format("{:.1f} ms", *value));
+        : rate ? format_text("{:.{}f} a second", *value, *value < 10 ? 3 : 0)
+               : format_text("{:.1f} ms", *value));
     labels.push_back({middle, capture->start_text().substr(5, 11)});
   }
   svg += x_axis(labels, plot_height + 17);
-  return fmt::format(
+  return format_text(
       R"(<figure><figcaption><b>{0}</b></figcaption><svg class="plot" height="{1}" role="group" aria-label="{0}">{2}</svg></figure>)"
       "\n",
       title, plot_height + 20, svg);

@@ -7,17 +7,15 @@
 #include <span>
 #include <vector>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "analysis/common/most_important.h"
 #include "analysis/findings/findings_out.h"
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/incidents/kinds.h"
 #include "analysis/render/html.h"
 #include "analysis/render/shell.h"
-#include "analysis/render/sort_rows.h"
 #include "analysis/report/text_parts.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis::html {
 namespace {
@@ -27,14 +25,14 @@ constexpr std::size_t max_other_events = 20, max_names = 12, findings_of_a_rule 
 std::string omitted(std::size_t shown, std::size_t all, std::string_view what) {
   return shown >= all
              ? ""
-             : fmt::format("<p class=\"dim\">{} more {}; --format json has all.</p>\n", human_count(all - shown), what);
+             : format_text("<p class=\"dim\">{} more {}; --format json has all.</p>\n", human_count(all - shown), what);
 }
 
 std::string chips(const std::vector<std::string>& names, bool cut) {
   std::string html;
   for (std::size_t i = 0; i < std::min(names.size(), max_names); ++i)
-    html += fmt::format("<span class=\"chip\">{}</span> ", html_text(report::shown(names[i], 48)));
-  if (names.size() > max_names) html += fmt::format("<span class=\"dim\">and {} more</span>", names.size() - max_names);
+    html += format_text("<span class=\"chip\">{}</span> ", html_text(report::shown(names[i], 48)));
+  if (names.size() > max_names) html += format_text("<span class=\"dim\">and {} more</span>", names.size() - max_names);
   return cut ? html + " <span class=\"dim\">and others</span>" : html;
 }
 
@@ -53,26 +51,26 @@ std::string wireshark_filter(const std::vector<Stamp>& packets, const std::vecto
   const std::uint32_t file = packets.front().file;
   for (const Stamp& packet : packets)
     if (packet.file == file) numbers.insert(packet.packet);
-  return fmt::format("<p>Wireshark{}: <code>frame.number in {{{}}}</code></p>",
+  return format_text("<p>Wireshark{}: <code>frame.number in {{{}}}</code></p>",
                      captures.size() > 1 && file < captures.size() ? ", in " + html_text(captures[file]) : "",
-                     fmt::join(numbers, ", "));
+                     join_text(numbers, ", "));
 }
 
 std::string line_html(const incidents::TimelineEntry& entry, std::size_t number, const Summary& summary,
                       const report::Report& report) {
   const Incident& event = *entry.event;
   std::string html =
-      fmt::format(R"(<li id="event-{}"{}><details><summary class="line">{}</summary><dl>)", number,
+      format_text(R"(<li id="event-{}"{}><details><summary class="line">{}</summary><dl>)", number,
                   entry.failure ? R"( class="failure")" : "",
                   event_heading(entry.failure, incidents::period_text(event, summary.run), event.cause, event.summary));
-  if (!event.cluster_id.empty()) html += fmt::format("<dt>Cluster</dt><dd>{}</dd>", html_text(event.cluster_id));
+  if (!event.cluster_id.empty()) html += format_text("<dt>Cluster</dt><dd>{}</dd>", html_text(event.cluster_id));
   if (!event.affected.empty())
-    html += fmt::format("<dt>Clients</dt><dd>{}</dd>", chips(event.affected, event.more_affected));
+    html += format_text("<dt>Clients</dt><dd>{}</dd>", chips(event.affected, event.more_affected));
   html += "<dt>Packets</dt><dd>";
   std::vector<Stamp> packets;
   for (const Evidence& e : event.evidence) {
     packets.push_back(e.packet);
-    html += fmt::format("<p><span class=\"dim\">{}:</span> {}</p>", html_text(incidents::packet_text(report, e.packet)),
+    html += format_text("<p><span class=\"dim\">{}:</span> {}</p>", html_text(incidents::packet_text(report, e.packet)),
                         html_text(e.sentence));
   }
   std::vector<std::string> captures;
@@ -82,11 +80,11 @@ std::string line_html(const incidents::TimelineEntry& entry, std::size_t number,
   const incidents::Kind& kind = *incidents::find_kind(event.cause);
   const incidents::Definition definition = kind.define();
   html +=
-      fmt::format("<dt>Definition</dt><dd>{}</dd><dt>When it is a failure</dt><dd>{}</dd><dt>Usual reasons</dt><dd>",
+      format_text("<dt>Definition</dt><dd>{}</dd><dt>When it is a failure</dt><dd>{}</dd><dt>Usual reasons</dt><dd>",
                   html_text(definition.line), html_text(definition.failure));
   for (const incidents::UsualReason& usual : kind.reasons)
     if (!usual.reason.empty())
-      html += fmt::format("<p><b>{}</b> {}</p>", html_text(usual.reason), html_text(usual.check));
+      html += format_text("<p><b>{}</b> {}</p>", html_text(usual.reason), html_text(usual.check));
   return html + "</dd></dl></details></li>\n";
 }
 
@@ -96,13 +94,13 @@ std::string suggested_commands(const Finding& f, const Found& found, const Rende
   const bool only_selection = options.lint_words.empty() && options.frames_words.empty();
   const std::string captures = capture_words(options.capture_words.empty() ? found.captures : options.capture_words);
   std::string html =
-      fmt::format("<p>The rule's findings: <code>kparse lint --all --select {}{}</code></p>", f.rule->id,
+      format_text("<p>The rule's findings: <code>kparse lint --all --select {}{}</code></p>", f.rule->id,
                   html_text(shell_words(only_selection ? options.selection : options.lint_words) + captures));
   if (!f.in_conversation) return html;
   std::vector<std::string> words = only_selection ? options.selection : options.frames_words;
   for (auto word = words.begin(); words.end() - word >= 2;)
     word = *word == "--conversation" ? words.erase(word, word + 2) : word + 1;
-  return html + fmt::format("<p>Its connection: <code>kparse frames --conversation {}{}</code></p>", f.conversation,
+  return html + format_text("<p>Its connection: <code>kparse frames --conversation {}{}</code></p>", f.conversation,
                             html_text(shell_words(words) + captures));
 }
 
@@ -115,12 +113,12 @@ std::string table_of_findings(const std::string& rows) {
 std::string finding_row(const Finding& f, const Found& found, const RunStats& run, const RenderOptions& options) {
   const RuleInfo& rule = *f.rule;
   const std::string client = f.client_id.empty() ? f.client : f.client_id;
-  std::string html = fmt::format(R"(<tr><td data-sort="{0}"><span class="severity {1}">{1}</span></td>)",
+  std::string html = format_text(R"(<tr><td data-sort="{0}"><span class="severity {1}">{1}</span></td>)",
                                  static_cast<int>(f.severity()), name_of(f.severity()));
-  html += fmt::format(R"(<td>{}</td><td>{}</td><td class="n">{}</td><td class="long">{}</td><td class="wide">{})",
+  html += format_text(R"(<td>{}</td><td>{}</td><td class="n">{}</td><td class="long">{}</td><td class="wide">{})",
                       rule.id, time_of_day(f.places.front().time_ns, run), human_count(f.count),
                       html_text(report::shown(client, 32)), html_text(f.message));
-  html += fmt::format(
+  html += format_text(
       "<details><summary>Explanation and fix</summary><p>{}{}</p>{}", html_text(for_any_client(rule.why)),
       has_own_advice(rule) && f.severity() == rule.severity ? " " + html_text(for_any_client(rule.fix)) : "",
       wireshark_filter(f.places, found.captures));
@@ -158,7 +156,7 @@ std::map<std::string_view, HeaderOfTopic> headers_of_topic(const report::TopicUs
 std::string capture_words(std::vector<std::string> captures) {
   if (captures.size() > max_files_named) return " CAPTURE...";
   for (std::string& name : captures)
-    name = names_descriptor(name) ? "CAPTURE" : name.starts_with('-') ? fmt::format("./{}", name) : name;
+    name = names_descriptor(name) ? "CAPTURE" : name.starts_with('-') ? format_text("./{}", name) : name;
   return shell_words(captures);
 }
 
@@ -171,7 +169,7 @@ std::vector<incidents::TimelineEntry> listed_events(const Incidents& found, bool
 }
 
 std::string event_heading(bool failure, std::string_view period, std::string_view kind, std::string_view sentence) {
-  return fmt::format(R"(<span class="when"><time>{}</time> <b>{}{}</b></span> <span>{}</span>)", html_text(period),
+  return format_text(R"(<span class="when"><time>{}</time> <b>{}{}</b></span> <span>{}</span>)", html_text(period),
                      failure ? R"(<span class="mark" role="img" aria-label="failure">!</span> )" : "", html_text(kind),
                      html_text(sentence));
 }
@@ -184,7 +182,7 @@ std::string event_lines(const incidents::Verdict& found, const Summary& summary,
   if (!found.events.empty())
     sentence += found.list.empty() ? " These events may be intended:" : " The other events may be intended.";
   const bool lacks_traffic = in_doubt || !summary.run.not_seen.empty();
-  std::string html = fmt::format("<p class=\"card summary{}\">{}</p>\n",
+  std::string html = format_text("<p class=\"card summary{}\">{}</p>\n",
                                  !found.list.empty() ? " failure"
                                  : lacks_traffic     ? " low"
                                                      : "",
@@ -213,7 +211,7 @@ std::string topic_flows(const report::Report& report) {
   for (const std::size_t i :
        most_important(topics, max_rows, [](const report::NamedTopic* t) { return t->row.records(); })) {
     const report::NamedTopic& t = *topics[i];
-    html += fmt::format(
+    html += format_text(
         "<div><div data-title=\"Producers\">{}</div><div><b>{}</b></div><div data-title=\"Consumers\">{}</div></div>\n",
         client_chips(report, t.row.produced.clients), html_text(report::shown(t.label.shown(), 80)),
         client_chips(report, t.row.fetched.clients));
@@ -271,7 +269,7 @@ std::string findings_table(const Summary& summary, const RenderOptions& options)
   }
   std::string html = serious.empty() ? "" : table_of_findings(serious);
   if (!advice.empty())
-    html += fmt::format("<details><summary>Warnings, notices and repeats ({})</summary>{}</details>\n", advice_rows,
+    html += format_text("<details><summary>Warnings, notices and repeats ({})</summary>{}</details>\n", advice_rows,
                         table_of_findings(advice));
   return html + omitted(shown, all, "findings");
 }

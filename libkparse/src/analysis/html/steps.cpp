@@ -7,6 +7,8 @@
 #include <functional>
 #include <utility>
 
+#include "base/support/sort_rows.h"
+
 namespace kparse::analysis::html {
 namespace {
 
@@ -68,7 +70,7 @@ Steps Steps::steady_for(const std::vector<const timeline::Values*>& counts) cons
         changes.push_back(std::abs(points[i].value.value_or(0) - points[i - 1].value.value_or(0)));
         mean += points[i].value.value_or(0) / static_cast<double>(points.size() - 3);
       }
-      std::ranges::sort(changes);
+      sort_rows(changes);
       change += changes[changes.size() * 3 / 4];
     }
     if (change <= steady_share * mean) return wider;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/incidents/earlier_releases.h"
 
-#include <fmt/ranges.h>
+#include "base/support/format.h"
 
 namespace kparse::analysis::incidents::earlier_releases {
 namespace {
@@ -86,8 +86,8 @@ void convert(const Conversion& how, Subject subject, const Episode& old, Signal&
       old.total / static_cast<std::int64_t>(std::clamp<std::uint64_t>(old.count, 1, INT64_MAX));
   const bool is_mean_low = how.figures.contains("{4}") && mean_ns < how.least_peak_ns;
   Converted converted{.length_ns = length, .failure = how.failure && !is_mean_low, .figures = {}, .clients = {}};
-  converted.figures = fmt::format(fmt::runtime(how.figures), human_count(old.count), time_text(old.peak),
-                                  time_text(length), old.total, time_text(mean_ns));
+  converted.figures = format_runtime(how.figures, human_count(old.count), time_text(old.peak), time_text(length),
+                                     old.total, time_text(mean_ns));
   converted.clients.merge(old.clients);
   Episode episode{.first = old.first, .last = old.last, .peak_at = {}, .note = {}, .open = old.open};
   converted.map(Adapter<Direction::store>{episode});
@@ -104,7 +104,7 @@ void convert(const Conversion& how, Subject subject, const Episode& old, Signal&
 
 }  // namespace
 
-std::string signal_for(std::string_view kind) { return fmt::format("{}{}", prefix, kind); }
+std::string signal_for(std::string_view kind) { return format_text("{}{}", prefix, kind); }
 
 void migrate(Observations& observations) {
   for (const Conversion& how : conversions) {
@@ -137,7 +137,7 @@ void add_lines(Facts& facts, std::string_view kind, Lines& lines) {
     if (!who.servers.empty()) names.push_back(who.servers_text());
     if (!who.partitions.empty()) names.push_back(who.partitions_text());
     lines.add(who, longest.failure,
-              fmt::format("An earlier release measured for {}: {}.", fmt::join(names, ", "), longest.figures),
+              format_text("An earlier release measured for {}: {}.", join_text(names, ", "), longest.figures),
               "It begins.");
   }
 }

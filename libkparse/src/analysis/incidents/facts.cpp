@@ -3,14 +3,13 @@
 
 #include <cmath>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "analysis/common/merge_limits.h"
 #include "analysis/common/topic_index.h"
 #include "analysis/incidents/context/identities.h"
 #include "analysis/incidents/signals.h"
 #include "analysis/render/human.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "kparse/analysis/packet.h"
 #include "kparse/convert.h"
 #include "model/consumers/offsets.h"
@@ -67,11 +66,13 @@ Facts::Facts(const Summary& summary, std::int64_t max_lag_ns)
   name_servers();
 }
 
+Facts::~Facts() = default;
+
 void Facts::find_captured() {
   std::vector<Period> files;
   for (const capture::FileInfo& file : summary_.run.inputs)
     if (file.first_time && file.last_time) files.push_back({*file.first_time, *file.last_time});
-  std::ranges::sort(files, {}, &Period::from);
+  sort_rows(files, {}, &Period::from);
   for (const Period& file : files) {
     if (captured_.empty() || file.from - captured_.back().to > max_file_gap) captured_.push_back(file);
     captured_.back().to = std::max(captured_.back().to, file.to);
@@ -207,7 +208,7 @@ EventSubject Facts::broker(std::int32_t id, const std::string& host) const {
 
 std::string Facts::name_of(const EventSubject& server) const {
   if (!server.broker) return server.address;
-  return fmt::format("{} {} ({})", nodes_.at(server.address).controller ? "controller" : "broker", *server.broker,
+  return format_text("{} {} ({})", nodes_.at(server.address).controller ? "controller" : "broker", *server.broker,
                      server.address);
 }
 
@@ -256,8 +257,8 @@ std::vector<TableLimit> Facts::limits() const {
 
 std::string names_text(const std::set<std::string>& names, std::string_view noun) {
   if (names.size() <= 1) return only(names);
-  return fmt::format("{} and {}", *names.begin(),
-                     names.size() == 2 ? *names.rbegin() : plural(names.size() - 1, fmt::format("other {}", noun)));
+  return format_text("{} and {}", *names.begin(),
+                     names.size() == 2 ? *names.rbegin() : plural(names.size() - 1, format_text("other {}", noun)));
 }
 
 std::string id_or_host(const Subject& client) { return model::client_label(client.client_id, client.host); }
@@ -267,11 +268,11 @@ bool is_host(const std::string& name) {
 }
 
 std::string client_name(const std::string& client_id, const std::string& host) {
-  return client_id.empty() ? "the client at " + host : fmt::format("{} ({})", client_id, host);
+  return client_id.empty() ? "the client at " + host : format_text("{} ({})", client_id, host);
 }
 
 std::string duration_text(double in_seconds) {
-  if (in_seconds >= 1 && in_seconds < 60) return fmt::format("{:.1f} s", in_seconds);
+  if (in_seconds >= 1 && in_seconds < 60) return format_text("{:.1f} s", in_seconds);
   return human_duration(static_cast<std::int64_t>(std::clamp(in_seconds, 0.0, 9e9) * 1e9));
 }
 

@@ -2,7 +2,7 @@
 // What the kinds work with: the episodes of a whole summary, and the names of servers and topics.
 #pragma once
 
-#include <any>
+#include <memory>
 
 #include "analysis/common/blind_spot.h"
 #include "analysis/incidents/clusters.h"
@@ -48,6 +48,7 @@ class Facts {
   explicit Facts(const Summary& summary, std::int64_t max_lag_ns = 0);
   [[nodiscard]] const Summary& summary() const noexcept { return summary_; }
   Facts(const Facts&) = delete;
+  ~Facts();
 
   [[nodiscard]] const std::vector<std::string_view>& clusters() const noexcept { return clusters_.views(); }
   /// From now on, there are only the episodes of this one of clusters(). Earlier rows become invalid.
@@ -59,12 +60,13 @@ class Facts {
   /// All episodes of a signal, by subject and then by time. None reaches into a gap between capture files.
   template <class T>
   [[nodiscard]] const RowList<T>& rows(const SignalType<T>& type) {
-    using Typed = std::pair<std::vector<Row<T>>, RowList<T>>;
     static const RowList<T> none;
     if (!observations_.signals.contains(type.name)) return none;
-    std::any& cached = loaded_[type.name].typed;
-    if (cached.has_value()) return std::any_cast<Typed&>(cached).second;
-    auto& [all, list] = cached.emplace<Typed>();
+    std::unique_ptr<AnyTyped>& cached = loaded_[type.name].typed;
+    if (cached) return static_cast<Typed<T>&>(*cached).list;
+    auto* const typed = new Typed<T>;
+    cached.reset(typed);
+    auto& [all, list] = *typed;
     std::vector<AnyRow> untyped = episodes(type.name);
     all.reserve(untyped.size());
     for (AnyRow& row : untyped) {
@@ -131,8 +133,16 @@ class Facts {
     AnyRows rows;
     std::optional<PeriodSet> periods;
   };
+  struct AnyTyped {
+    virtual ~AnyTyped() = default;
+  };
+  template <class T>
+  struct Typed final : AnyTyped {
+    std::vector<Row<T>> all;
+    RowList<T> list;
+  };
   struct Loaded {
-    std::any typed;                                                               ///< What rows() returns.
+    std::unique_ptr<AnyTyped> typed;                                              ///< What rows() returns.
     std::optional<std::vector<AnyRow>> untyped;                                   ///< What `by_client` points to.
     std::map<std::pair<std::string_view, std::string_view>, OfClient> by_client;  ///< Filled on first use.
   };

@@ -3,9 +3,6 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/kinds.h"
 #include "analysis/incidents/signals.h"
@@ -13,6 +10,7 @@
 #include "analysis/render/human.h"
 #include "analysis/render/text.h"
 #include "analysis/report/text_parts.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis::incidents {
 namespace {
@@ -94,7 +92,7 @@ void compose_line(Page& page, const TimelineEntry& entry, const Verdict& found, 
   std::string place = packet_text(report, (begins != event.evidence.end() ? *begins : event.evidence.front()).packet);
   if (found.several_clusters && !event.cluster_id.empty()) place += ", cluster " + report::shown(event.cluster_id);
   page.heading(
-      fmt::format("{}{}  {}  {}", entry.failure ? styled(Style::red, "!") + " " : "", period_text(event, summary.run),
+      format_text("{}{}  {}  {}", entry.failure ? styled(Style::red, "!") + " " : "", period_text(event, summary.run),
                   styled(entry.failure ? Style::red : Style::bold, event.cause), styled(Style::dim, place)),
       entry.failure ? 0 : 2);
   page.paragraph(printable(event.summary), 4);
@@ -114,12 +112,12 @@ std::vector<TimelineEntry> timeline_of(const Incidents& found) {
 std::string period_text(const Incident& incident, const RunStats& run) {
   const std::string start = time_of_day(incident.start_ns, run), end = time_of_day(incident.end_ns, run);
   if (incident.ongoing) return start + "–end";
-  return start == end ? start : fmt::format("{}–{}", start, end);
+  return start == end ? start : format_text("{}–{}", start, end);
 }
 
 std::string packet_text(const report::Report& report, const Stamp& packet) {
-  const std::string text = fmt::format("packet {}", packet.packet);
-  return report.summary.inputs.size() > 1 ? fmt::format("{} of {}", text, report::capture_shown(report, packet)) : text;
+  const std::string text = format_text("packet {}", packet.packet);
+  return report.summary.inputs.size() > 1 ? format_text("{} of {}", text, report::capture_shown(report, packet)) : text;
 }
 
 CheckResult check_of(const Summary& summary, const Verdict* found, bool limited) {
@@ -136,7 +134,7 @@ CheckResult check_of(const Summary& summary, const Verdict* found, bool limited)
   if (const auto& judged = judged_summary(summary).observations; judged && judged->filtered) {
     outcome.selection_doubt = "only the selected messages were analysed";
   } else if (found != nullptr && found->possibly_selected > 0) {
-    outcome.selection_doubt = fmt::format("the capture does not show whether {} the selection",
+    outcome.selection_doubt = format_text("the capture does not show whether {} the selection",
                                           plural(found->possibly_selected, "incident concerns", "incidents concern"));
   }
   CheckResult check = check_result(summary.run, std::move(outcome));
@@ -149,12 +147,12 @@ std::string no_failure_text(const Verdict& found, const Summary& summary) {
   const std::string text =
       found.unselected > 0 ? "No failure was measured for the selection" : "No failure was measured";
   const std::string doubt = check_of(summary, &found).doubt;
-  return doubt.empty() ? text + '.' : fmt::format("{}, but the result is inconclusive: {}.", text, doubt);
+  return doubt.empty() ? text + '.' : format_text("{}, but the result is inconclusive: {}.", text, doubt);
 }
 
 std::string unselected_text(const Verdict& found) {
   if (found.unselected == 0) return "";
-  return fmt::format("Without the selection, the report has {}.",
+  return format_text("Without the selection, the report has {}.",
                      plural(found.unselected, found.list.empty() ? "incident" : "more incident"));
 }
 
@@ -172,7 +170,7 @@ std::string shortcomings_text(const Verdict& found, const Summary& selected) {
   if (const double length = facts.captured_around(facts.end_ns()).length(); !found.has_timing) {
     sentences.emplace_back("Waits, pauses and closes could not be measured.");
   } else if (length < least_length_s) {
-    sentences.push_back(fmt::format("Events that take longer than {} could not be measured.", duration_text(length)));
+    sentences.push_back(format_text("Events that take longer than {} could not be measured.", duration_text(length)));
   }
   const Losses losses = losses_of(summary);
   // The acknowledgements of one direction make all bytes of the other count as lost.
@@ -181,15 +179,15 @@ std::string shortcomings_text(const Verdict& found, const Summary& selected) {
     sentences.emplace_back("Most connections have only one direction, so counts are too low.");
   } else if (losses.dropped >= least_telling_loss) {
     sentences.push_back(
-        fmt::format("The capture dropped {} of the bytes, so counts are too low, and waits may be missing.",
+        format_text("The capture dropped {} of the bytes, so counts are too low, and waits may be missing.",
                     share_text(losses.dropped)));
   }
   if (const std::uint64_t bytes = coverage_count(summary, "bytes lost by the network"); bytes > 0) {
-    sentences.push_back(fmt::format("The network, not the capture, lost {}: the receivers never acknowledged them.",
+    sentences.push_back(format_text("The network, not the capture, lost {}: the receivers never acknowledged them.",
                                     plural(bytes, "byte")));
   }
   if (losses.cut >= least_telling_loss) {
-    sentences.push_back(fmt::format(
+    sentences.push_back(format_text(
         "The snapshot length cut off {} of the bytes, which hides records, lag and errors in large messages.",
         share_text(losses.cut)));
   }
@@ -198,7 +196,7 @@ std::string shortcomings_text(const Verdict& found, const Summary& selected) {
         "There are several clusters, and some traffic came before its cluster was known, so groups, producers and "
         "topics with one name may be mixed. Select one cluster with --host.");
   }
-  return fmt::format("{}", fmt::join(sentences, " "));
+  return join_text(sentences, " ");
 }
 
 void describe(Fields& f, const Incidents& found) {
@@ -243,11 +241,11 @@ void compose(Page& page, const Verdict& found, const Summary& summary, const rep
   }
   std::vector<std::string> counts;
   counts.reserve(left_out.size());
-  for (const auto& [kind, count] : left_out) counts.push_back(fmt::format("{} ×{}", kind, count));
-  if (!counts.empty()) page.paragraph(fmt::format("--all adds {}.", fmt::join(counts, ", ")), 0);
+  for (const auto& [kind, count] : left_out) counts.push_back(format_text("{} ×{}", kind, count));
+  if (!counts.empty()) page.paragraph(format_text("--all adds {}.", join_text(counts, ", ")), 0);
   if (found.list.empty() && found.events.empty()) return;
   page.line(0, Style::dim,
-            fmt::format("{}Definitions and usual reasons: kparse explain KIND.",
+            format_text("{}Definitions and usual reasons: kparse explain KIND.",
                         found.list.empty() ? "" : "! marks a failure. "));
   page.blank();
 }

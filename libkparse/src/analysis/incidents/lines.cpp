@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/incidents/lines.h"
 
-#include <fmt/ranges.h>
-
+#include "base/support/format.h"
 #include "model/consumers/offsets.h"
 
 namespace kparse::analysis::incidents {
@@ -57,7 +56,7 @@ std::string Participants::clients_text() const {
   std::set<std::string> names;
   for (const std::string& id : clients)
     names.insert(id.find_first_not_of("0123456789") == std::string::npos ? "client id " + id : id);
-  return more_clients ? fmt::format("more than {} clients", clients.size()) : names_text(names, "client");
+  return more_clients ? format_text("more than {} clients", clients.size()) : names_text(names, "client");
 }
 
 std::string Participants::servers_text() const {
@@ -68,7 +67,7 @@ std::string Participants::servers_text() const {
 
 std::string Participants::partitions_text() const {
   std::set<std::string> names;
-  for (const auto& [topic, number] : partitions) names.insert(fmt::format("{}-{}", topic, number));
+  for (const auto& [topic, number] : partitions) names.insert(format_text("{}-{}", topic, number));
   return names_text(names, "partition");
 }
 
@@ -121,7 +120,7 @@ Line& Lines::add(const Participants& who, bool failure, std::string summary, std
 }
 
 std::string threshold_text(std::int64_t ns) {
-  return ns < second ? fmt::format("{} ms", ns / millisecond) : fmt::format("{:g} s", seconds(ns));
+  return ns < second ? format_text("{} ms", ns / millisecond) : format_text("{:g} s", seconds(ns));
 }
 
 std::string count_text(std::int64_t count, std::string_view noun) {
@@ -130,16 +129,16 @@ std::string count_text(std::int64_t count, std::string_view noun) {
 
 std::string apis_text(const std::set<std::string>& apis) {
   constexpr std::size_t most_named = 6;
-  return apis.size() > most_named ? plural(apis.size(), "API") : fmt::format("{}", fmt::join(apis, ", "));
+  return apis.size() > most_named ? plural(apis.size(), "API") : join_text(apis, ", ");
 }
 
 std::string partition_text(const Facts& facts, const Subject& subject) {
-  return fmt::format("{}-{}", facts.topic(subject).shown(), subject.number);
+  return format_text("{}-{}", facts.topic(subject).shown(), subject.number);
 }
 
 std::string other_partitions_text(const Participants& who) {
   if (who.partitions.size() < 2) return "";
-  return fmt::format(" This line covers {} partitions.", who.partitions.size());
+  return format_text(" This line covers {} partitions.", who.partitions.size());
 }
 
 }  // namespace kparse::analysis::incidents

@@ -6,14 +6,13 @@
 #include <string>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "analysis/common/concern.h"
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/facts.h"
 #include "analysis/incidents/kinds.h"
 #include "analysis/incidents/tracker.h"
 #include "analysis/render/human.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis::incidents {
 

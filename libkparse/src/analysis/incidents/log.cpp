@@ -2,8 +2,8 @@
 #include "analysis/incidents/log.h"
 
 #include "analysis/common/merge_limits.h"
-#include "analysis/render/sort_rows.h"
 #include "base/support/saturate.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis::incidents {
 namespace {

@@ -3,6 +3,7 @@
 
 #include "analysis/incidents/log.h"
 #include "base/support/saturate.h"
+#include "base/support/sort_rows.h"
 #include "kparse/analysis/packet.h"
 
 namespace kparse::analysis::incidents {
@@ -13,7 +14,7 @@ Period Period::widened(std::int64_t before, std::int64_t after) const noexcept {
 }
 
 PeriodSet::PeriodSet(std::vector<Period> periods) : periods_(std::move(periods)) {
-  std::ranges::sort(periods_, {}, &Period::from);
+  sort_rows(periods_, {}, &Period::from);
   for (std::size_t i = 1; i < periods_.size(); ++i) periods_[i].to = std::max(periods_[i].to, periods_[i - 1].to);
 }
 
@@ -29,7 +30,7 @@ AnyRow joined(const AnyRows& rows) {
   return {all->first, all->last, all->open, first.subject, all};
 }
 
-std::set<std::string> distinct(const AnyRows& rows, std::string Subject::*member) {
+std::set<std::string> distinct(const AnyRows& rows, std::string Subject::* member) {
   std::set<std::string> values;
   for (const AnyRow* row : rows) values.insert(row->subject->*member);
   values.erase("");

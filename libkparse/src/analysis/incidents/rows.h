@@ -6,7 +6,7 @@
 
 #include "analysis/incidents/adapter.h"
 #include "analysis/incidents/thresholds.h"
-#include "analysis/render/sort_rows.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis::incidents {
 
@@ -110,7 +110,7 @@ template <class T>
 }
 /// All texts in this member of the episodes.
 template <class T>
-[[nodiscard]] std::set<std::string> distinct(const RowList<T>& rows, Labels T::*member) {
+[[nodiscard]] std::set<std::string> distinct(const RowList<T>& rows, Labels T::* member) {
   std::set<std::string> texts;
   for (const T* row : rows) {
     texts.insert((row->*member).newest);  // Summaries that 0.3.0 saved have no others.
@@ -119,7 +119,7 @@ template <class T>
   return texts;
 }
 /// The values of this member of the subjects, without the empty one.
-[[nodiscard]] std::set<std::string> distinct(const AnyRows& rows, std::string Subject::*member);
+[[nodiscard]] std::set<std::string> distinct(const AnyRows& rows, std::string Subject::* member);
 /// Empty unless the set has exactly one value.
 [[nodiscard]] std::string only(const std::set<std::string>& values);
 

@@ -23,7 +23,7 @@ template <class T>
 [[nodiscard]] std::string hits_text(const RowList<T>& rows, std::string_view noun) {
   const auto all = joined(rows);
   if (rows.size() > 1) return count_text(all.hits, noun);
-  return fmt::format("{} of {}", human_count(static_cast<std::uint64_t>(all.hits)), plural(all.samples, noun));
+  return format_text("{} of {}", human_count(static_cast<std::uint64_t>(all.hits)), plural(all.samples, noun));
 }
 
 /// `T` is Share, or derived from it.

@@ -83,7 +83,7 @@ struct TrackerType {
 
 template <class T>
 std::unique_ptr<Tracker> start(Model& model, Log& log) {
-  return std::make_unique<T>(model, log);
+  return std::unique_ptr<Tracker>(new T(model, log));  // A std::unique_ptr for each T is slow to compile.
 }
 
 #define KPARSE_TRACKER(name)        \

@@ -8,6 +8,7 @@
 #include "analysis/pipeline/not_seen.h"
 #include "analysis/render/guard.h"
 #include "base/support/extract_inputs.h"
+#include "base/support/sort_rows.h"
 #include "model/consumers/offsets.h"
 
 namespace kparse::analysis {
@@ -30,7 +31,7 @@ void add_lines(Facts& facts, std::string_view cluster, Basis available, std::vec
     for (Line& line : lines.kept()) {
       line.cause = kind->id;
       line.cluster_id = cluster;
-      std::ranges::stable_sort(line.evidence, earlier, &Evidence::packet);
+      sort_rows(line.evidence, earlier, &Evidence::packet);
       // What names only a client is in each cluster that the client uses.
       if (const auto known = of_other_clusters.find(key_of(line)); known != of_other_clusters.end())
         all[known->second].cluster_id.clear();

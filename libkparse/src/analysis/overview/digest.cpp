@@ -3,13 +3,12 @@
 #include <algorithm>
 #include <span>
 
-#include <fmt/format.h>
-
 #include "analysis/overview/overview.h"
 #include "analysis/render/human.h"
 #include "analysis/render/page.h"
 #include "analysis/render/shell.h"
 #include "analysis/render/text_renderer.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis::overview {
 namespace {
@@ -39,7 +38,7 @@ void compose_failures(Page& page, const Listed& item) {
     page.paragraph(printable(line.sentence), 4);
   }
   if (capture.failure_count > most)
-    page.line(2, Style::dim, fmt::format("… {} (see --all)", plural(capture.failure_count - most, "more failure")));
+    page.line(2, Style::dim, format_text("… {} (see --all)", plural(capture.failure_count - most, "more failure")));
   for (const std::string& caveat : capture.caveats) page.paragraph(printable(caveat), 2);
 }
 
@@ -65,7 +64,7 @@ void write_digest(const Overview& all, bool color, std::size_t width, Output& ou
   }
   page.blank();
   page.line(0, Style::dim,
-            fmt::format("{}--all prints the whole report of each capture.",
+            format_text("{}--all prints the whole report of each capture.",
                         any_failure ? "Definitions and usual reasons: kparse explain KIND. " : ""));
   out.flush();
 }

@@ -7,16 +7,14 @@
 #include <tuple>
 #include <utility>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "analysis/common/inferred_names.h"
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/render/human.h"
-#include "analysis/render/sort_rows.h"
 #include "analysis/report/text_parts.h"
 #include "analysis/timeline/buckets.h"
+#include "base/support/format.h"
 #include "base/support/saturate.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis::overview {
 namespace {
@@ -44,9 +42,9 @@ void add_failures(Capture& capture, const std::vector<Incident>& failures, const
   std::vector<std::string> kinds;
   kinds.reserve(counts.size());
   for (const auto& [kind, count] : counts)
-    kinds.push_back(count > 1 ? fmt::format("{} ×{}", kind, count) : std::string(kind));
+    kinds.push_back(count > 1 ? format_text("{} ×{}", kind, count) : std::string(kind));
   capture.failure_count = failures.size();
-  capture.remark = fmt::format("{}", fmt::join(kinds, ", "));
+  capture.remark = join_text(kinds, ", ");
 }
 
 /// The percentiles of the summary's row lack the requests that got no response, and so a stall that has not ended.
@@ -177,8 +175,8 @@ std::string Overview::tally() const {
   std::vector<std::string> parts;
   for (std::size_t i = 0; i < rank_names.size(); ++i)
     if (const auto count = std::ranges::count(captures_, static_cast<Rank>(i), &Capture::rank); count > 0)
-      parts.push_back(fmt::format("{} {}", human_count(static_cast<std::uint64_t>(count)), rank_names[i].counted));
-  return fmt::format("{}", fmt::join(parts, ", "));
+      parts.push_back(format_text("{} {}", human_count(static_cast<std::uint64_t>(count)), rank_names[i].counted));
+  return join_text(parts, ", ");
 }
 
 }  // namespace kparse::analysis::overview

@@ -4,9 +4,8 @@
 #include <algorithm>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "analysis/render/human.h"
+#include "base/support/format.h"
 #include "capture/file/source.h"
 #include "capture/net/decoder.h"
 
@@ -17,7 +16,7 @@ namespace {
 std::string tls_record_text(Bytes payload) {
   constexpr std::string_view types[] = {"change cipher spec", "alert", "handshake", "application data"};
   if (payload.size() < 5 || payload[0] < 20 || payload[0] > 23 || payload[1] != 3 || payload[2] > 4) return "";
-  return fmt::format(", starting like a TLS record ({})", types[payload[0] - 20]);
+  return format_text(", starting like a TLS record ({})", types[payload[0] - 20]);
 }
 
 std::string segment_text(const capture::Segment& s) {
@@ -26,11 +25,11 @@ std::string segment_text(const capture::Segment& s) {
   for (const auto& [flag, name] :
        {std::pair(S::syn, "SYN"), {S::fin, "FIN"}, {S::rst, "RST"}, {S::psh, "PSH"}, {S::ack, "ACK"}})
     if (s.has(flag)) text.append(" ").append(name);
-  text += fmt::format(", seq {}", s.seq);
-  if (s.has(S::ack)) text += fmt::format(", ack {}", s.acknowledged);
-  text += fmt::format(", unscaled window {}, {}", s.window,
+  text += format_text(", seq {}", s.seq);
+  if (s.has(S::ack)) text += format_text(", ack {}", s.acknowledged);
+  text += format_text(", unscaled window {}, {}", s.window,
                       s.wire_payload == 0 ? "no data" : plural(s.wire_payload, "byte"));
-  if (s.payload.size() < s.wire_payload) text += fmt::format(" ({} captured)", human_count(s.payload.size()));
+  if (s.payload.size() < s.wire_payload) text += format_text(" ({} captured)", human_count(s.payload.size()));
   return text + tls_record_text(s.payload);
 }
 
@@ -38,7 +37,7 @@ AskedPacket asked_packet(const capture::Packet& packet, capture::Decoded decoded
   AskedPacket asked{packet.stamp.file, packet.stamp.packet, "", "", packet.stamp.time_ns};
   if (decoded != capture::Decoded::tcp) {
     asked.has_payload = decoded == capture::Decoded::fragment;
-    asked.content = fmt::format("{}, {}", asked.has_payload ? "IP fragment" : "no readable TCP segment",
+    asked.content = format_text("{}, {}", asked.has_payload ? "IP fragment" : "no readable TCP segment",
                                 plural(packet.wire_length, "byte"));
     return asked;
   }

@@ -4,11 +4,10 @@
 #include <algorithm>
 #include <string>
 
-#include <fmt/format.h>
-
 #include "analysis/pipeline/event_order.h"
 #include "analysis/render/human.h"
 #include "analysis/render/text.h"
+#include "base/support/format.h"
 #include "capture/elapsed.h"
 
 namespace kparse::analysis {
@@ -22,7 +21,7 @@ std::string examples(const auto& rows, const auto& in_words) {
   std::string text;
   std::size_t shown = 0;
   for (const auto& row : rows) {
-    if (shown == examples_shown) return fmt::format("{}; {} more", text, human_count(rows.size() - shown));
+    if (shown == examples_shown) return format_text("{}; {} more", text, human_count(rows.size() - shown));
     text += (shown++ == 0 ? "" : "; ") + in_words(row);
   }
   return text;
@@ -30,23 +29,23 @@ std::string examples(const auto& rows, const auto& in_words) {
 
 std::string translation_note(const Paths& paths) {
   const std::string pairs = examples(paths.translations, [](const auto& row) {
-    return fmt::format("{} {} is also {}", row.first.server ? "server" : "client", row.first.address,
+    return format_text("{} {} is also {}", row.first.server ? "server" : "client", row.first.address,
                        row.first.translated);
   });
-  return fmt::format("{} captured under two addresses (NAT or a redirect), each counted once{}{}",
+  return format_text("{} captured under two addresses (NAT or a redirect), each counted once{}{}",
                      plural(paths.translated_connections, "connection"), pairs.empty() ? "" : ": ", pairs);
 }
 
 std::string proxy_note(const Paths& paths) {
   const ProxyRoute& first = paths.proxies.begin()->first;
   const std::string routes = examples(paths.proxies, [](const auto& row) {
-    return fmt::format("clients connect to {}, and the proxy from {} to {}", row.first.front, row.first.source,
+    return format_text("clients connect to {}, and the proxy from {} to {}", row.first.front, row.first.source,
                        row.first.server);
   });
   const char* const records = paths.counted_once < paths.repeated.connections
                                   ? "Their records count twice in the summaries of earlier releases"
                                   : "The report counts their records once, for the proxy's clients";
-  return fmt::format(
+  return format_text(
       "both legs of a proxy were captured and carry the same messages ({}). At least {} of the proxy {} {}. {}. "
       "Requests, errors, latencies, findings and listings are those of both legs; --host {} selects one",
       routes, plural(paths.repeated.connections, "connection"), paths.repeated.connections == 1 ? "repeats" : "repeat",
@@ -56,11 +55,11 @@ std::string proxy_note(const Paths& paths) {
 std::string clock_note(const RunStats& s, const std::vector<capture::ClockOffset>& offsets) {
   const auto name = [&s](capture::CapturePoint point, capture::CapturePoint other) {
     const std::string file = printable(s.inputs[point.file].name);
-    if (point.file == other.file) return fmt::format("interface {}", point.interface);
-    return point.interface == 0 ? file : fmt::format("interface {} of {}", point.interface, file);
+    if (point.file == other.file) return format_text("interface {}", point.interface);
+    return point.interface == 0 ? file : format_text("interface {} of {}", point.interface, file);
   };
   const std::string clocks = examples(offsets, [&](const capture::ClockOffset& c) {
-    return fmt::format("the clock of {} is {} {} that of {}", name(c.point, c.reference),
+    return format_text("the clock of {} is {} {} that of {}", name(c.point, c.reference),
                        human_duration(capture::elapsed_ns(c.offset_ns, 0)), c.offset_ns > 0 ? "ahead of" : "behind",
                        name(c.reference, c.point));
   });
@@ -72,7 +71,7 @@ std::string clock_note(const RunStats& s, const std::vector<capture::ClockOffset
 std::vector<CaptureNote> list_capture_notes(const RunStats& summary) {
   std::vector<CaptureNote> notes;
   if (const std::uint64_t n = summary.streams.injected; n > 0)
-    notes.push_back({fmt::format("kparse proxy injected faults, which are marked in the comments of {}. Errors, "
+    notes.push_back({format_text("kparse proxy injected faults, which are marked in the comments of {}. Errors, "
                                  "latencies and missing responses include them",
                                  plural(n, "packet")),
                      false});
@@ -95,12 +94,12 @@ std::vector<CaptureNote> list_capture_notes(const RunStats& summary) {
   }
 
   if (const std::uint64_t n = summary.streams.steps_back; n > 0)
-    notes.push_back({fmt::format("{} out of time order by more than a second: the capture's clock went back, or the "
+    notes.push_back({format_text("{} out of time order by more than a second: the capture's clock went back, or the "
                                  "message was recognised late",
                                  plural(n, "message")),
                      true});
   if (const std::uint64_t n = summary.streams.unordered; n > 0) {
-    notes.push_back({fmt::format("{} may be out of order: the {} reorder buffer was full", plural(n, "event"),
+    notes.push_back({format_text("{} may be out of order: the {} reorder buffer was full", plural(n, "event"),
                                  human_bytes(most_queued_bytes_ever)),
                      true});
   }

@@ -5,10 +5,9 @@
 #include <optional>
 #include <tuple>
 
-#include <fmt/format.h>
-
 #include "analysis/render/guard.h"
 #include "analysis/render/text.h"
+#include "base/support/format.h"
 #include "capture/net/decoder.h"
 #include "kparse/analysis/parts.h"
 #include "kparse/convert.h"
@@ -51,12 +50,12 @@ std::pair<const Endpoint&, const Endpoint&> guess_roles(const Endpoint& a, const
 }  // namespace
 
 std::string wrong_with(const Split& split) {
-  if (split.shard >= split.shards) return fmt::format("there is no shard {} among {}", split.shard, split.shards);
+  if (split.shard >= split.shards) return format_text("there is no shard {} among {}", split.shard, split.shards);
   if (split.captured_on.empty() != split.captured_hosts.empty())
     return "--captured-on and --captured-hosts must be given together";
   for (const auto* list : {&split.captured_on, &split.captured_hosts})
     for (const std::string& ip : *list)
-      if (!parse_address(ip)) return fmt::format("a captured host must be an IP address, not '{}'", printable(ip));
+      if (!parse_address(ip)) return format_text("a captured host must be an IP address, not '{}'", printable(ip));
   return "";
 }
 

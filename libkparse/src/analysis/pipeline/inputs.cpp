@@ -4,13 +4,12 @@
 #include <algorithm>
 #include <set>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "analysis/pipeline/log_segment_files.h"
 #include "analysis/pipeline/reading.h"
 #include "analysis/render/guard.h"
 #include "analysis/render/human.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "capture/file/head.h"
 #include "capture/file/log_segment.h"
 #include "capture/file/other_files.h"
@@ -43,21 +42,21 @@ class InputExpander {
   }
 
   static std::string first_names(const std::vector<std::string>& all) {
-    const auto shown = static_cast<std::ptrdiff_t>(std::min<std::size_t>(all.size(), 5));
-    return fmt::format("{}{}", fmt::join(all.begin(), all.begin() + shown, ", "), all.size() > 5 ? ", ..." : "");
+    const std::size_t shown = std::min<std::size_t>(all.size(), 5);
+    return format_text("{}{}", join_text(std::span(all).first(shown), ", "), all.size() > 5 ? ", ..." : "");
   }
 
   void warn_of_others(const std::string& name, const std::vector<std::string>& others) {
     if (others.empty()) return;
     diagnostics_.warning(name,
-                         fmt::format("skipped {}: {}",
+                         format_text("skipped {}: {}",
                                      plural(others.size(), "file that is not a capture", "files that are not captures"),
                                      first_names(others)));
   }
 
   void warn_of_subdirectories(const std::string& name, const std::vector<std::string>& subdirectories) {
     if (subdirectories.empty()) return;
-    diagnostics_.warning(name, fmt::format("did not search {}: {}. To read the captures in one, name it too",
+    diagnostics_.warning(name, format_text("did not search {}: {}. To read the captures in one, name it too",
                                            plural(subdirectories.size(), "subdirectory", "subdirectories"),
                                            first_names(subdirectories)));
   }
@@ -93,7 +92,7 @@ class InputExpander {
     if (!capture::regular_file_size(path) || !raw.open().empty()) return "";
     capture::UnpackedInput unwrapped(raw, {});
     const std::string_view advice = capture::other_file_advice(first_bytes(unwrapped.bytes(), capture::head_size));
-    return advice.empty() ? "" : fmt::format(". {} {}", files[0], advice);
+    return advice.empty() ? "" : format_text(". {} {}", files[0], advice);
   }
 
   void add_directory(const std::string& name) {
@@ -113,7 +112,7 @@ class InputExpander {
     }
     if (captures.empty() && names_log_segments({name}))
       return refuse(name, "has Kafka log segments, not captures. Read it on its own with kparse records");
-    std::sort(subdirectories.begin(), subdirectories.end());
+    sort_rows(subdirectories);
     warn_of_others(name, others);
     warn_of_subdirectories(name, subdirectories);
     if (captures.empty())
@@ -136,9 +135,9 @@ class InputExpander {
     std::set<std::string> seen;
     for (const std::string& member : listing.captures) {
       if (seen.insert(member).second)
-        names.push_back(fmt::format("{}/{}", name, member));
+        names.push_back(format_text("{}/{}", name, member));
       else
-        refuse(name, fmt::format("has {} more than once; only the first is read", member));
+        refuse(name, format_text("has {} more than once; only the first is read", member));
     }
   }
 

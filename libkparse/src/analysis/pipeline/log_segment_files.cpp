@@ -5,12 +5,11 @@
 #include <charconv>
 #include <tuple>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "analysis/pipeline/reading.h"
 #include "analysis/pipeline/selection_values.h"
 #include "analysis/render/human.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "base/wire/batch_header.h"
 #include "capture/file/head.h"
 #include "capture/file/log_segment.h"
@@ -147,7 +146,7 @@ Folder read_folder(const std::string& name) {
       folder.other_folders.push_back(path);
     }
   }
-  std::ranges::sort(partitions);
+  sort_rows(partitions);
   for (auto& partition : partitions) folder.partitions.push_back(std::move(std::get<2>(partition)));
   return folder;
 }
@@ -224,7 +223,7 @@ class Expander {
     if (count == 0) return;
     skipped.resize(std::min(count, shown));
     for (std::string& path : skipped) path = std::string(platform::file_name(path));
-    diagnostics_.warning(folder, fmt::format("skipped {}: {}{}", plural(count, one, many), fmt::join(skipped, ", "),
+    diagnostics_.warning(folder, format_text("skipped {}: {}{}", plural(count, one, many), join_text(skipped, ", "),
                                              count > shown ? ", ..." : ""));
   }
 
@@ -324,7 +323,7 @@ SegmentOrigin origin_of_segment(const std::string& name) {
 std::vector<SegmentOrigin> partitions_in(const std::string& directory) {
   std::vector<std::string> folders = platform::list_folder(directory, true).paths;
   folders.push_back(platform::real_path(directory));
-  std::ranges::sort(folders);
+  sort_rows(folders);
   std::vector<SegmentOrigin> partitions;
   for (const std::string& path : folders) {
     // The name of a folder that is set aside may be shortened.

@@ -5,12 +5,11 @@
 #include <string>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "analysis/pipeline/capture_notes.h"
 #include "analysis/render/human.h"
-#include "analysis/render/sort_rows.h"
 #include "analysis/render/text.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis {
 namespace {
@@ -37,7 +36,7 @@ void add_packets(const RunStats& s, std::vector<NotSeen>& list) {
       continue;
     }
     list.push_back({link_type ? "linkType" : "tunnel", n,
-                    fmt::format("{} of {}, which kparse does not read", plural(n, "packet"), text_of(what))});
+                    format_text("{} of {}, which kparse does not read", plural(n, "packet"), text_of(what))});
   }
   if (unnamed > 0)
     list.push_back(
@@ -69,7 +68,7 @@ void add_tcp(const capture::TcpStats& tcp, std::vector<NotSeen>& list) {
     list.push_back({"fins", 0, "FIN packets (check the capture filter), and so the ends of connections"});
   if (has_two_clocks(tcp))
     list.push_back({"clocks", tcp.early_acks,
-                    fmt::format("true latencies and order: {} acknowledged before being captured, so the clocks of the "
+                    format_text("true latencies and order: {} acknowledged before being captured, so the clocks of the "
                                 "two directions differ by {} or more",
                                 plural(tcp.early_acks, "segment was", "segments were"),
                                 human_duration(static_cast<std::int64_t>(tcp.early_ack_ns / tcp.early_acks)))});
@@ -94,7 +93,7 @@ void add_files(const RunStats& s, std::vector<NotSeen>& list) {
   if (cut > 0)
     list.push_back(
         {"snaplen", cut,
-         fmt::format("{} in {} truncated by the snapshot length (capture with tcpdump -s 0)", plural(cut, "packet"),
+         format_text("{} in {} truncated by the snapshot length (capture with tcpdump -s 0)", plural(cut, "packet"),
                      cut_files.size() == 1 ? cut_files[0] : plural(cut_files.size(), "file"))});
   if (s.stopped) list.push_back({"stopped", 0, "the rest of the input: reading was stopped"});
 }
@@ -108,13 +107,13 @@ void add_files(const RunStats& s, std::vector<NotSeen>& list) {
 // - If you read or merge an extract together with ordinary captures, its restrictions also apply to the incidents and
 //   header values of those captures. All lint rules still run on them.
 void add_extracts(const RunStats& s, std::vector<NotSeen>& list) {
-  const auto add = [&](const char* what, bool capture::FileInfo::*mark, std::string_view sentence) {
+  const auto add = [&](const char* what, bool capture::FileInfo::* mark, std::string_view sentence) {
     const auto n = static_cast<std::uint64_t>(std::ranges::count(s.inputs, true, mark));
     if (n == 0) return;
     const std::string files = s.inputs.size() == 1 ? "the capture"
                               : n == 1             ? printable(std::ranges::find(s.inputs, true, mark)->name)
                                                    : plural(n, "file");
-    list.push_back({what, n, fmt::format(fmt::runtime(sentence), files)});
+    list.push_back({what, n, format_runtime(sentence, files)});
   };
   add("selected", &capture::FileInfo::selected,
       "the network, and the messages that kparse extract left out of {}: it is a selection with generated TCP packets. "
@@ -145,8 +144,8 @@ std::string_view remedy(TlsSealed reason) noexcept {
 //   always 0. kparse searches only a sample for them, so it can miss a few.
 void add_connections(const ConnectionCounts& c, std::vector<NotSeen>& list) {
   if (c.lost_bytes > 0) {
-    std::string text = fmt::format("{} lost in {}", plural(c.lost_bytes, "byte"), plural(c.lossy, "connection"));
-    if (c.cut_bytes > 0) text += fmt::format(", {} of them truncated by the snapshot length", human_count(c.cut_bytes));
+    std::string text = format_text("{} lost in {}", plural(c.lost_bytes, "byte"), plural(c.lossy, "connection"));
+    if (c.cut_bytes > 0) text += format_text(", {} of them truncated by the snapshot length", human_count(c.cut_bytes));
     list.push_back({"lost", c.lost_bytes, std::move(text)});
   }
   if (const std::uint64_t n = c.unplaced_bytes; n > 0)
@@ -154,7 +153,7 @@ void add_connections(const ConnectionCounts& c, std::vector<NotSeen>& list) {
   if (const std::uint64_t n = c.dropped_bodies; n > 0)
     list.push_back(
         {"droppedBodies", n,
-         fmt::format("the bodies of {}, dropped to save memory and counted as truncated (raise --memory-budget)",
+         format_text("the bodies of {}, dropped to save memory and counted as truncated (raise --memory-budget)",
                      plural(n, "large message"))});
   // A filter affects most connections, and the acknowledgements that it keeps make the other side's bytes count as
   // lost.
@@ -167,7 +166,7 @@ void add_connections(const ConnectionCounts& c, std::vector<NotSeen>& list) {
   const auto one_direction = [&](const char* what, std::uint64_t n, std::string_view missing, std::string_view side) {
     if (n > 0)
       list.push_back({what, n,
-                      fmt::format("{} on {}: only packets from {} were captured ({})", missing, plural(n, "connection"),
+                      format_text("{} on {}: only packets from {} were captured ({})", missing, plural(n, "connection"),
                                   side, hint)});
   };
   one_direction("requestsOnly", c.client_only, "responses", "the client");
@@ -178,7 +177,7 @@ void add_connections(const ConnectionCounts& c, std::vector<NotSeen>& list) {
     if (hides_data(reason))
       list.push_back(
           {"tls", n,
-           fmt::format("the encrypted content of {}: {}{}", plural(n, "TLS connection"),
+           format_text("the encrypted content of {}: {}{}", plural(n, "TLS connection"),
                        reason == TlsSealed::noSecret ? "no matching TLS secret" : reason_of(reason), remedy(reason))});
   }
   if (c.draft_messages)
@@ -196,7 +195,7 @@ void add_skipped_records(const RunStats& s, std::vector<NotSeen>& list) {
   if (records == 0) return;
   const bool by_id = s.skipped_records.rbegin()->first.has_id;
   list.push_back({std::string(unpaired_topics), records,
-                  fmt::format("{} that --topic may select, in {} known only by {} (--topic-ids FILE gives {})",
+                  format_text("{} that --topic may select, in {} known only by {} (--topic-ids FILE gives {})",
                               plural(records, "record"), plural(s.skipped_records.size(), "topic"),
                               by_id ? "id" : "name", by_id ? "names" : "ids")});
 }
@@ -207,8 +206,8 @@ std::string found_instead(const RunStats& s) {
   if (s.connections.all == 0) return "no TCP connection was found in " + plural(s.packets, "packet");
   std::string protocols;
   for (const auto& [name, n] : s.connections.other_protocols)
-    protocols += fmt::format("{}{} {}", protocols.empty() ? " (" : ", ", human_count(n), name);
-  return fmt::format("no Kafka message was found in {}{}{}", plural(s.connections.all, "TCP connection"), protocols,
+    protocols += format_text("{}{} {}", protocols.empty() ? " (" : ", ", human_count(n), name);
+  return format_text("no Kafka message was found in {}{}{}", plural(s.connections.all, "TCP connection"), protocols,
                      protocols.empty() ? "" : ")");
 }
 
@@ -220,7 +219,7 @@ bool hides_data(TlsSealed reason) noexcept {
 }
 
 std::string batch_limit_advice(std::uint64_t over_limit) {
-  return over_limit > 0 ? fmt::format(" (raise --max-batch or --max-ratio for {})", human_count(over_limit)) : "";
+  return over_limit > 0 ? format_text(" (raise --max-batch or --max-ratio for {})", human_count(over_limit)) : "";
 }
 
 bool has_two_clocks(const capture::TcpStats& tcp) noexcept {

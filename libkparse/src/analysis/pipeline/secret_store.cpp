@@ -6,8 +6,7 @@
 #include <optional>
 #include <utility>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "capture/file/secrets.h"
 #include "analysis/pipeline/reading.h"
 #include "platform/files.h"
@@ -60,13 +59,13 @@ KeyLogFile& SecretStore::add_file(const std::string& name) {
 
 void SecretStore::tell(std::string_view source, std::uint64_t line, std::string_view what) {
   if (broken_++ < most_told)
-    diagnostics_.warning(source, fmt::format("line {} of the key log is left out: {}", line, what));
+    diagnostics_.warning(source, format_text("line {} of the key log is left out: {}", line, what));
 }
 
 void SecretStore::end_of(std::string_view source) {
   throw_if_no_memory(log_.error());
   if (broken_ > most_told)
-    diagnostics_.warning(source, fmt::format("{} more lines of the key log are left out", broken_ - most_told));
+    diagnostics_.warning(source, format_text("{} more lines of the key log are left out", broken_ - most_told));
   broken_ = 0;
   const KeyLog::Counts& c = log_.counts();
   if (c.other > std::exchange(others_, c.other))

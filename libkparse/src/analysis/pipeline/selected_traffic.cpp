@@ -3,10 +3,10 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "analysis/render/human.h"
 #include "analysis/render/shell.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "base/support/url.h"
 
 namespace kparse::analysis {
@@ -14,20 +14,20 @@ namespace kparse::analysis {
 SelectedTraffic selected_traffic(const PipelineOptions& options) {
   SelectedTraffic selected{options.filter, options.from_ns, options.to_ns, options.packet_filter};
   for (const auto& [first, last] : options.ports.ranges())
-    selected.ports.push_back(first == last ? std::to_string(first) : fmt::format("{}-{}", first, last));
+    selected.ports.push_back(first == last ? std::to_string(first) : format_text("{}-{}", first, last));
   FilterOptions& filter = selected.filter;
   for (auto* values : {&filter.apis, &filter.topics, &filter.groups, &filter.clients, &filter.hosts, &selected.ports}) {
     for (std::string& value : *values) value = url::without_credentials(value);
-    std::ranges::sort(*values);
+    sort_rows(*values);
   }
-  std::ranges::sort(filter.conversations);
+  sort_rows(filter.conversations);
   return selected;
 }
 
 std::string as_typed(const SelectedTraffic& selected) {
   std::string text;
   const auto add = [&text](std::string_view option, const std::vector<std::string>& values) {
-    for (const std::string& value : values) text += fmt::format(" {} {}", option, shell_word(value, false));
+    for (const std::string& value : values) text += format_text(" {} {}", option, shell_word(value, false));
   };
   if (!selected.packet_filter.empty()) add("--filter", {selected.packet_filter});
   add("--port", selected.ports);

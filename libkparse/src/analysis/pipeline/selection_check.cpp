@@ -3,11 +3,10 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "analysis/render/human.h"
-#include "analysis/render/sort_rows.h"
 #include "analysis/render/text.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "base/support/url.h"
 #include "kparse/convert.h"
 
@@ -28,7 +27,7 @@ std::vector<std::string> as_texts(const std::vector<std::uint64_t>& numbers) {
 std::vector<std::string> as_texts(const PortSet& ports) {
   std::vector<std::string> texts;
   for (const auto& [first, last] : ports.ranges())
-    texts.push_back(first == last ? std::to_string(first) : fmt::format("{}-{}", first, last));
+    texts.push_back(first == last ? std::to_string(first) : format_text("{}-{}", first, last));
   return texts;
 }
 
@@ -42,8 +41,8 @@ std::string first_few(const std::vector<std::string_view>& values, bool more) {
   std::string text;
   const std::size_t shown = std::min(values.size(), values_shown);
   for (std::size_t i = 0; i < shown; ++i)
-    text += fmt::format("{}{}", i == 0 ? "" : ", ", values[i].empty() ? "\"\"" : printable(values[i]));
-  if (values.size() > shown) text += fmt::format(" and {}{} more", more ? "over " : "", values.size() - shown);
+    text += format_text("{}{}", i == 0 ? "" : ", ", values[i].empty() ? "\"\"" : printable(values[i]));
+  if (values.size() > shown) text += format_text(" and {}{} more", more ? "over " : "", values.size() - shown);
   return values.empty() ? "none" : text;
 }
 
@@ -55,9 +54,8 @@ void SelectionCheck::Option::note(std::string_view value, bool matches) {
   if (matches) {
     std::set<std::string, std::less<>> parts;  // A name with a comma may have been given whole.
     if (value.find(',') != value.npos) add_items(value, parts);
-    std::erase_if(absent, [&](const std::string& item) {
-      return parts.contains(item) || matches_name({&item, 1}, value);
-    });
+    std::erase_if(absent,
+                  [&](const std::string& item) { return parts.contains(item) || matches_name({&item, 1}, value); });
   }
   value = value.substr(0, longest_value);
   if (seen.contains(value)) return;
@@ -71,7 +69,7 @@ void SelectionCheck::Option::note(std::string_view value, bool matches) {
 std::string SelectionCheck::Option::as_typed() const {
   std::string text;
   for (const std::string& value : given)
-    text += fmt::format(" {} {}", name, printable(url::without_credentials(value)));
+    text += format_text(" {} {}", name, printable(url::without_credentials(value)));
   return text;
 }
 
@@ -86,7 +84,7 @@ std::string SelectionCheck::Option::values_seen() const {
   };
   std::vector<std::string_view> values(seen.begin(), seen.end());
   sort_rows(values, [&](auto a, auto b) { return likeness(a) > likeness(b); });
-  return fmt::format("{} seen: {}", noun, first_few(values, more));
+  return format_text("{} seen: {}", noun, first_few(values, more));
 }
 
 SelectionCheck::SelectionCheck(const PipelineOptions& options, const Cluster& cluster)
@@ -186,7 +184,7 @@ void SelectionCheck::note_topic(const TopicRef& topic) {
 void SelectionCheck::name_topic_ids() {
   for (const auto& id : topic_ids_) {
     const std::string_view name = cluster_.topic_name(id.data());
-    const std::string nameless = fmt::format("id {} (--topic-ids names it)", uuid_text(id.data()));
+    const std::string nameless = format_text("id {} (--topic-ids names it)", uuid_text(id.data()));
     topic_.note(name.empty() ? nameless : name, criteria_.topic({.name = {}, .id = id.data()}));
   }
 }
@@ -200,26 +198,26 @@ std::vector<std::string> SelectionCheck::unmatched(bool kafka_read, bool none_pa
   std::vector<std::string> sentences;
   const auto check = [&](std::string_view subject, const Option& option) {
     if (option.open)
-      sentences.push_back(fmt::format("No {} match{}. {}", subject, option.as_typed(), option.values_seen()));
+      sentences.push_back(format_text("No {} match{}. {}", subject, option.as_typed(), option.values_seen()));
   };
   if (!port_.seen.empty()) check("connections", port_);
   if (first_number_ > last_number_) return sentences;
   check("connections", host_);
   if (conversation_.open)
-    sentences.push_back(fmt::format("No connections match{}. Connection numbers seen: {}{}", conversation_.as_typed(),
+    sentences.push_back(format_text("No connections match{}. Connection numbers seen: {}{}", conversation_.as_typed(),
                                     first_number_,
-                                    last_number_ > first_number_ ? fmt::format(" to {}", last_number_) : ""));
+                                    last_number_ > first_number_ ? format_text(" to {}", last_number_) : ""));
   if (!kafka_read) return sentences;
 
   name_topic_ids();
   for (const Option* option : {&api_, &client_, &topic_, &group_}) check("requests", *option);
   if (time_open_ && first_ns_ <= last_ns_)
-    sentences.push_back(fmt::format("No requests match{}{}. Times seen: {} to {}", time_as_typed(),
+    sentences.push_back(format_text("No requests match{}{}. Times seen: {} to {}", time_as_typed(),
                                     options_.from_ns > last_ns_ ? ", which is after the last message" : "",
                                     rfc3339(first_ns_), rfc3339(last_ns_)));
   if (sentences.empty() && none_passed)
     sentences.push_back(
-        fmt::format("No requests match{}. Each option occurs in the capture, but no Kafka request meets all of them",
+        format_text("No requests match{}. Each option occurs in the capture, but no Kafka request meets all of them",
                     filters_as_typed(options_)));
   return sentences;
 }
@@ -230,14 +228,14 @@ std::vector<std::string> SelectionCheck::unmatched_names() const {
     if (option->open) continue;
     for (const std::string& name : option->absent)
       sentences.push_back(
-          fmt::format("No requests match {} {}. {}", option->name, printable(name), option->values_seen()));
+          format_text("No requests match {} {}. {}", option->name, printable(name), option->values_seen()));
   }
   return sentences;
 }
 
 std::string unmatched_packet_filter(std::string_view expression, std::uint64_t packets,
                                     const std::set<std::string>& servers) {
-  return fmt::format(
+  return format_text(
       "No packets match --filter '{}' (of {}; unlike --port and --host, it does not look into tunnels or VLAN tags by "
       "itself). TCP servers seen in the first packets: {}",
       printable(expression), human_count(packets), first_few({servers.begin(), servers.end()}, false));

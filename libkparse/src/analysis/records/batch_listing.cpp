@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/records/batch_listing.h"
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "base/support/saturate.h"
 #include "base/wire/batch_header.h"
 #include "kparse/framing.h"
@@ -55,15 +54,15 @@ struct BatchFacts {
 };
 
 std::string range_text(std::int64_t first, std::int64_t last) {
-  return last > first ? fmt::format("{}-{}", first, last) : std::to_string(first);
+  return last > first ? format_text("{}-{}", first, last) : std::to_string(first);
 }
 
 std::string compression_text(const Batch& batch, const BatchFacts& facts) {
   if (batch.codec == Codec::none) return "uncompressed";
   std::string text(name_of(batch.codec));
-  if (batch.codec == Codec::snappy) text += fmt::format(" ({})", name_of(facts.framing));
+  if (batch.codec == Codec::snappy) text += format_text(" ({})", name_of(facts.framing));
   text +=
-      fmt::format(" {} → {} B", facts.uncompressed >= 0 ? std::to_string(facts.uncompressed) : "?", facts.compressed);
+      format_text(" {} → {} B", facts.uncompressed >= 0 ? std::to_string(facts.uncompressed) : "?", facts.compressed);
   if (facts.blocks >= 0) text += " in " + plural(static_cast<std::uint64_t>(facts.blocks), "block");
   return text;
 }
@@ -132,18 +131,18 @@ void BatchText::end_batch(const Batch& batch, const BatchCopy& copy) {
   } else {
     line_.add(facts.count >= 0 ? plural(static_cast<std::uint64_t>(facts.count), "record") : "? records");
   }
-  line_.add(fmt::format("{} B", facts.size));
+  line_.add(format_text("{} B", facts.size));
   if (batch.readable) line_.add(compression_text(batch, facts));
-  if (!facts.has_producer) line_.add(fmt::format("magic {}", batch.magic));
+  if (!facts.has_producer) line_.add(format_text("magic {}", batch.magic));
   if (facts.has_producer && batch.producer_id >= 0) {
-    line_.add(fmt::format("producer {} epoch {}", batch.producer_id, batch.producer_epoch));
+    line_.add(format_text("producer {} epoch {}", batch.producer_id, batch.producer_epoch));
     if (batch.base_sequence >= 0) line_.add("sequence " + range_text(batch.base_sequence, facts.last_sequence));
   }
   if (batch.transactional && !batch.control) line_.add("transactional");
   if (facts.crc_valid) line_.add(*facts.crc_valid ? "CRC ok" : paint_(Style::red, "wrong CRC"));
-  if (copy.next_offset) line_.add(fmt::format("next {}", *copy.next_offset));
+  if (copy.next_offset) line_.add(format_text("next {}", *copy.next_offset));
   if (!client_id_.empty()) line_.add(client_id_);
-  if (copy.error) line_.add_words(fmt::format("[{}]", printable(explain_error(copy.error))), Style::red);
+  if (copy.error) line_.add_words(format_text("[{}]", printable(explain_error(copy.error))), Style::red);
   line_.end();
 }
 

@@ -4,9 +4,8 @@
 #include <utility>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "analysis/render/short_escapes.h"
+#include "base/support/format.h"
 #include "base/support/hash_table.h"
 #include "protocol/schema/credentials.h"
 
@@ -154,10 +153,10 @@ class TextFields final : public AllocatingFields {
     attempt([&] { fields_[name].text = cut_text(v, width_); });
   }
   void integer(std::string_view name, std::int64_t v) noexcept override {
-    attempt([&] { fields_[name].text = fmt::to_string(v); });
+    attempt([&] { fields_[name].text = std::to_string(v); });
   }
   void bytes(std::string_view name, Bytes v) noexcept override {
-    attempt([&] { fields_[name].text = fmt::format("{} bytes", v.size()); });
+    attempt([&] { fields_[name].text = format_text("{} bytes", v.size()); });
   }
 
   void append_to(std::string& out) const {

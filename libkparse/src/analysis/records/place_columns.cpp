@@ -4,8 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "kparse/convert.h"
 #include "protocol/schema/enums.h"
 
@@ -20,7 +19,7 @@ void PlaceColumns::set(const RecordsPlace& place) {
   } else {
     const bool by_id = place.topic.empty() && place.topic_id != nullptr;
     by_id ? append_printable(place_, uuid_text(place.topic_id)) : append_printable(place_, place.topic);
-    place_.append("-").append(fmt::format_int(place.partition).c_str());
+    place_.append("-").append(std::to_string(place.partition));
   }
   partition_size_ = place_.append("@").size();
   stored_ = place.stored;
@@ -29,24 +28,22 @@ void PlaceColumns::set(const RecordsPlace& place) {
 }
 
 void PlaceColumns::add_column(std::string_view text, std::size_t width) {
-  // Only fmt knows the width that it gives to other characters.
-  if (printable_ascii_prefix(text) != text.size()) return line_.add(fmt::format("{:<{}}", text, width));
   line_.add(text);
-  line_.pad(width - std::min(width, text.size()));
+  line_.pad(width - std::min(width, width_of(text)));
 }
 
 void PlaceColumns::begin_line(Fate fate, std::string_view offsets, bool unverified) {
   constexpr std::size_t fate_width = 9;
   const std::size_t via_width = line_.narrow() ? 8 : 10, place_width = line_.narrow() ? 22 : 28;
   if (!heads_.empty()) {
-    line_.begin(paint_(Style::bold, fmt::format("{:<{}}", "time (UTC)", line_.time_width())));
-    line_.add(paint_(Style::bold, fmt::format("{:<{}}", "via", via_width)));
-    line_.add(paint_(Style::bold, fmt::format("{:<{}}", "fate", fate_width)));
-    line_.add(paint_(Style::bold, fmt::format("{:<{}}", "topic-partition@offset", place_width)));
+    line_.begin(paint_(Style::bold, format_text("{:<{}}", "time (UTC)", line_.time_width())));
+    line_.add(paint_(Style::bold, format_text("{:<{}}", "via", via_width)));
+    line_.add(paint_(Style::bold, format_text("{:<{}}", "fate", fate_width)));
+    line_.add(paint_(Style::bold, format_text("{:<{}}", "topic-partition@offset", place_width)));
     line_.add(paint_(Style::bold, std::exchange(heads_, {})));
     line_.end();
   }
-  stored_&& time_ns_ < 0 ? line_.begin(fmt::format("{:<{}}", "?", line_.time_width())) : line_.begin(time_ns_);
+  stored_&& time_ns_ < 0 ? line_.begin(format_text("{:<{}}", "?", line_.time_width())) : line_.begin(time_ns_);
   add_column(via_, via_width);
   const std::string_view word = name_of(fate);
   if (counts(fate)) {

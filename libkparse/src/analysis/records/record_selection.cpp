@@ -4,25 +4,24 @@
 #include <algorithm>
 #include <utility>
 
-#include <fmt/ranges.h>
-
 #include "analysis/records/record_template.h"
 #include "analysis/render/human.h"
+#include "base/support/format.h"
 #include "base/support/url.h"
 
 namespace kparse::analysis {
 namespace {
 
 void append_option(std::string& text, std::string_view option, const std::vector<std::string>& values) {
-  for (const std::string& value : values) text += fmt::format(" {} '{}'", option, url::without_credentials(value));
+  for (const std::string& value : values) text += format_text(" {} '{}'", option, url::without_credentials(value));
 }
 
 void append_option(std::string& text, std::string_view option, const std::vector<NumberRange>& ranges) {
   for (const auto& [first, last] : ranges)
-    text += fmt::format(" {} {}{}", option, first,
+    text += format_text(" {} {}{}", option, first,
                         last == first       ? ""
                         : last == INT64_MAX ? "-"
-                                            : fmt::format("-{}", last));
+                                            : format_text("-{}", last));
 }
 
 }  // namespace
@@ -119,10 +118,10 @@ std::string RecordSelection::no_match_text() const {
   append_option(line, "--without-header", filter_.without_headers);
   if (filter_.tombstones) line += " --tombstones";
   if (filter_.without_aborted) line += " --without-aborted";
-  for (const Fate fate : filter_.fates) line += fmt::format(" --fate {}", name_of(fate));
+  for (const Fate fate : filter_.fates) line += format_text(" --fate {}", name_of(fate));
   append_option(line, "--partition", filter_.partitions);
   append_option(line, "--offset", filter_.offsets);
-  return fmt::format("{}. Records searched: {}", line, human_count(seen_));
+  return format_text("{}. Records searched: {}", line, human_count(seen_));
 }
 
 std::vector<std::string> RecordSelection::warnings() const {
@@ -130,21 +129,21 @@ std::vector<std::string> RecordSelection::warnings() const {
   std::uint64_t left_out = 0;
   for (const Fate fate : all_fates) {
     const std::uint64_t copies = hides_fate_ ? left_out_[std::to_underlying(fate)] : 0;
-    if (copies > 0) parts.push_back(fmt::format("{} {}", human_count(copies), name_of(fate)));
+    if (copies > 0) parts.push_back(format_text("{} {}", human_count(copies), name_of(fate)));
     left_out += copies;
   }
   if (left_out > 0) {
-    lines.push_back(fmt::format("left out {} that {} not count ({}); --fate all or the token %F lists {}",
+    lines.push_back(format_text("left out {} that {} not count ({}); --fate all or the token %F lists {}",
                                 plural(left_out, "copy", "copies"), left_out == 1 ? "does" : "do",
-                                fmt::join(parts, ", "), left_out == 1 ? "it" : "them"));
+                                join_text(parts, ", "), left_out == 1 ? "it" : "them"));
   } else if (seen_ > 0 && limit_.entries() == 0) {
     lines.push_back(no_match_text());
   }
   if (hides_fate_ && listed_unknown_ > 0)
-    lines.push_back(fmt::format("listed {} whose fate is unknown; --fate stored,delivered leaves {} out",
+    lines.push_back(format_text("listed {} whose fate is unknown; --fate stored,delivered leaves {} out",
                                 plural(listed_unknown_, "copy", "copies"), listed_unknown_ == 1 ? "it" : "them"));
   if (without_offset_ > 0 && limit_.wanted())
-    lines.push_back(fmt::format(
+    lines.push_back(format_text(
         "--offset left out {} whose offset is unknown, for lack of a successful Produce response",
         options_.batches ? plural(without_offset_, "batch", "batches") : plural(without_offset_, "record")));
   if (without_outcome_ > 0) lines.push_back(kept_without_outcome(without_outcome_, options_.batches));
@@ -153,7 +152,7 @@ std::vector<std::string> RecordSelection::warnings() const {
 }
 
 std::string kept_without_outcome(std::uint64_t count, bool batches) {
-  return fmt::format(
+  return format_text(
       "--without-aborted kept {} whose transaction has an unknown outcome: it is still open, or the "
       "input does not show its end",
       batches ? plural(count, "batch", "batches") : plural(count, "record"));

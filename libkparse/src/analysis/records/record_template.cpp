@@ -4,12 +4,10 @@
 #include <algorithm>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "analysis/render/human.h"
-#include "analysis/render/print.h"
 #include "analysis/render/short_escapes.h"
 #include "base/support/ascii.h"
+#include "base/support/format.h"
 #include "kparse/analysis/listing.h"
 #include "kparse/convert.h"
 #include "protocol/schema/credentials.h"
@@ -42,14 +40,14 @@ std::string parse_record_template(std::string_view text, std::vector<TemplatePar
     if (literal == '\\') {
       literal = take_template_escape(text);
       if (!literal)
-        return fmt::format(R"(unknown escape '\{}' (expected \n, \r, \t, \0, \\ or \xNN))", text.substr(0, 1));
+        return format_text(R"(unknown escape '\{}' (expected \n, \r, \t, \0, \\ or \xNN))", text.substr(0, 1));
     } else if (literal == '%' && text.starts_with("H{") && text.find('}') != std::string_view::npos) {
       parts.push_back({'H', std::string(text.substr(2, text.find('}') - 2))});
       text.remove_prefix(text.find('}') + 1);
       continue;
     } else if (literal == '%') {
       if (text.empty() || std::string_view("%tpokKsSRhTcvnCF").find(text[0]) == std::string_view::npos)
-        return fmt::format(
+        return format_text(
             "unknown token '%{}' (expected %t %p %o %k %K %s %S %R %h %H{{NAME}} %T %c %v %n %C %F or %%)",
             text.substr(0, 1));
       const char token = text[0];
@@ -148,22 +146,22 @@ void RecordTemplate::record(const Batch& batch, const Record& record, const Reco
         write_text(topic_);
         break;
       case 'p':
-        print_to(out_, "{}", partition_);
+        out_.write(std::to_string(partition_));
         break;
       case 'o':
-        print_to(out_, "{}", copy.offset.value_or(-1));
+        out_.write(std::to_string(copy.offset.value_or(-1)));
         break;
       case 'k':
         write_value(shown_key);
         break;
       case 'K':
-        print_to(out_, "{}", nullable_size(record.key));
+        out_.write(std::to_string(nullable_size(record.key)));
         break;
       case 's':
         write_value(shown_value);
         break;
       case 'S':
-        print_to(out_, "{}", nullable_size(value));
+        out_.write(std::to_string(nullable_size(value)));
         break;
       case 'R':
         for (int shift = 24; shift >= 0; shift -= 8)
@@ -176,7 +174,7 @@ void RecordTemplate::record(const Batch& batch, const Record& record, const Reco
         write_header(record, literal);
         break;
       case 'T':
-        print_to(out_, "{}", record.timestamp);
+        out_.write(std::to_string(record.timestamp));
         break;
       case 'c':
         write_text(client_id_);
@@ -188,7 +186,7 @@ void RecordTemplate::record(const Batch& batch, const Record& record, const Reco
         out_.write(name_of(copy.fate));
         break;
       case 'n':
-        stored_ ? out_.write("-1") : print_to(out_, "{}", at_.packet);
+        stored_ ? out_.write("-1") : out_.write(std::to_string(at_.packet));
         break;
       case 'C':
         if (!stored_ || at_.time_ns >= 0) out_.write(rfc3339(at_.time_ns));

@@ -4,8 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "kparse/convert.h"
 #include "analysis/render/human.h"
 #include "analysis/render/null_text.h"
@@ -45,7 +44,7 @@ void RecordText::append_header_value(const RecordHeader& header, TypedHeaders& t
   const TypedHeader read = bytes_ == BytesAs::text ? typed.read(header) : TypedHeader{};
   if (!read.value) {
     append_shown(header.value, width);
-    if (read.user_type) item_ += fmt::format(" (not {})", read.user_type->name);
+    if (read.user_type) item_ += format_text(" (not {})", read.user_type->name);
     return;
   }
   const Bytes bytes = read.value->bytes();
@@ -60,7 +59,7 @@ void RecordText::add_headers(const Batch& b, const Record& r) {
   for (RecordHeader h; headers.next(h);) {
     const std::string_view name = b.draft && extras_.draft ? extras_.draft->key_name(h.name) : std::string_view{};
     item_.clear();
-    name.empty() ? append_printable(item_, h.name) : append_printable(item_, fmt::format("{}({})", h.name, name));
+    name.empty() ? append_printable(item_, h.name) : append_printable(item_, format_text("{}({})", h.name, name));
     paint_.apply(Style::dim, item_);
     if (bytes_ != BytesAs::nothing) {
       item_ += '=';
@@ -88,7 +87,7 @@ void RecordText::append_shown(Bytes bytes, std::size_t width) {
   std::string other;
   std::string_view s = text(head);
   if (bytes_ != BytesAs::text || printable_ascii_prefix(s) != size) s = other = encoded(head, width);
-  if (needs_quotes(s)) s = other = fmt::format("\"{}\"", s);
+  if (needs_quotes(s)) s = other = format_text("\"{}\"", s);
   if (s.size() <= width && size == bytes.size()) return (void)item_.append(s);
   // Cut between characters: a continuation byte never begins what is left out.
   std::size_t n = std::min(s.size(), width);
@@ -98,8 +97,7 @@ void RecordText::append_shown(Bytes bytes, std::size_t width) {
 
 void RecordText::record(const Batch& b, const Record& r, const RecordCopy& copy) {
   const bool secret = internal_.decode(b, r);
-  const fmt::format_int digits(copy.offset.value_or(0));
-  columns_.begin_line(copy.fate, copy.offset ? std::string_view(digits.data(), digits.size()) : "?", copy.unverified);
+  columns_.begin_line(copy.fate, copy.offset ? std::to_string(*copy.offset) : "?", copy.unverified);
   if (b.control) {
     line_.add(paint_(Style::dim, control_type_name(r.control_type)));
     return line_.end();
@@ -118,7 +116,7 @@ void RecordText::record(const Batch& b, const Record& r, const RecordCopy& copy)
     }
   };
   if (bytes_ == BytesAs::nothing) {
-    line_.add(fmt::format("key {} B, value {} B", r.key.data() ? static_cast<std::int64_t>(r.key.size()) : -1,
+    line_.add(format_text("key {} B, value {} B", r.key.data() ? static_cast<std::int64_t>(r.key.size()) : -1,
                           r.value.data() ? static_cast<std::int64_t>(r.value.size()) : -1));
   } else {
     item_.clear();
@@ -135,7 +133,7 @@ void RecordText::record(const Batch& b, const Record& r, const RecordCopy& copy)
   }
   for (const auto& [name, decoded] : {std::pair("key", &decoded_key), std::pair("value", &decoded_value)})
     if (decoded->problem != ValueProblem::none)
-      line_.add_words(fmt::format("[{}: {}]", name, printable(decoded->message)), Style::yellow);
+      line_.add_words(format_text("[{}: {}]", name, printable(decoded->message)), Style::yellow);
   line_.end();
 }
 

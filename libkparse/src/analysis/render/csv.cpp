@@ -6,8 +6,7 @@
 #include <cmath>
 #include <cstring>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
 #include "kparse/analysis/output.h"
 #include "analysis/render/text.h"
 
@@ -114,8 +113,8 @@ Csv& Csv::text(std::string_view text) {
 
 Csv& Csv::number(double value) {
   if (!std::isfinite(value)) return empty();
-  std::string digits = fmt::format("{}", value);
-  if (digits.find('e') != std::string::npos) digits = fmt::format("{:f}", value);
+  std::string digits = decimal_text(value);
+  if (digits.find('e') != std::string::npos) digits = format_text("{:f}", value);
   row_.commit(std::ranges::copy(digits, begin_cell(digits.size())).out);
   return *this;
 }

@@ -4,7 +4,7 @@
 #include <chrono>
 #include <iterator>
 
-#include <fmt/format.h>
+#include "base/support/format.h"
 
 namespace kparse::analysis {
 namespace {
@@ -13,9 +13,9 @@ constexpr std::int64_t second_ns = 1'000'000'000;
 
 /// Three significant digits, no exponent: 1.23, 12.3, 123.
 std::string three_digits(double value) {
-  if (value < 9.995) return fmt::format("{:.2f}", value);
-  if (value < 99.95) return fmt::format("{:.1f}", value);
-  return fmt::format("{:.0f}", value);
+  if (value < 9.995) return format_text("{:.2f}", value);
+  if (value < 99.95) return format_text("{:.1f}", value);
+  return format_text("{:.0f}", value);
 }
 
 struct Civil {
@@ -44,27 +44,27 @@ Civil civil_of(std::int64_t ns) noexcept {
 
 std::string human_bytes(std::uint64_t bytes) {
   static constexpr const char* units[] = {"KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
-  if (bytes < 1024) return fmt::format("{} B", bytes);
+  if (bytes < 1024) return format_text("{} B", bytes);
   double value = static_cast<double>(bytes) / 1024;
   std::size_t unit = 0;
   while (value >= 1023.5 && unit + 1 < std::size(units)) {
     value /= 1024;
     ++unit;
   }
-  return fmt::format("{} {}", three_digits(value), units[unit]);
+  return format_text("{} {}", three_digits(value), units[unit]);
 }
 
 std::string human_duration(std::int64_t ns) {
   if (ns < 0) return ns == INT64_MIN ? "-292 y" : "-" + human_duration(-ns);
-  if (ns < 1000) return fmt::format("{} ns", ns);
+  if (ns < 1000) return format_text("{} ns", ns);
   const double value = static_cast<double>(ns);
   if (value < 999.5e3) return three_digits(value / 1e3) + " µs";
   if (value < 999.5e6) return three_digits(value / 1e6) + " ms";
   if (value < 59.95e9) return three_digits(value / 1e9) + " s";
   const std::int64_t seconds = (ns / (second_ns / 2) + 1) / 2;
-  if (seconds < 3600) return fmt::format("{} min {} s", seconds / 60, seconds % 60);
-  if (seconds < 86400) return fmt::format("{} h {} min", seconds / 3600, seconds / 60 % 60);
-  return fmt::format("{} d {} h", seconds / 86400, seconds / 3600 % 24);
+  if (seconds < 3600) return format_text("{} min {} s", seconds / 60, seconds % 60);
+  if (seconds < 86400) return format_text("{} h {} min", seconds / 3600, seconds / 60 % 60);
+  return format_text("{} d {} h", seconds / 86400, seconds / 3600 % 24);
 }
 
 std::string human_interval(std::int64_t ns) { return ns == 0 ? "~0" : human_duration(ns); }
@@ -76,13 +76,13 @@ std::string human_count(std::uint64_t value) {
 }
 
 std::string plural(std::uint64_t n, std::string_view one, std::string_view many) {
-  if (n == 1) return fmt::format("1 {}", one);
-  return many.empty() ? fmt::format("{} {}s", human_count(n), one) : fmt::format("{} {}", human_count(n), many);
+  if (n == 1) return format_text("1 {}", one);
+  return many.empty() ? format_text("{} {}s", human_count(n), one) : format_text("{} {}", human_count(n), many);
 }
 
 std::string human_share(std::uint64_t part, std::uint64_t whole) {
   if (whole == 0) return "-";
-  return fmt::format("{:.1f} %", 100.0 * static_cast<double>(part) / static_cast<double>(whole));
+  return format_text("{:.1f} %", 100.0 * static_cast<double>(part) / static_cast<double>(whole));
 }
 
 std::string human_time(std::int64_t ns) {

@@ -33,6 +33,8 @@ void Page::add(const Block& block) {
   visitor_.block(block);
 }
 
+void Page::blank() { add(Blank{}); }
+
 void Page::title(std::string_view text, std::size_t indent) {
   blank();
   heading(styled(Style::bold, text), indent);

@@ -5,18 +5,16 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
-
-#include <fmt/format.h>
 
 #include "analysis/render/table.h"
 #include "analysis/render/text.h"
+#include "base/support/format.h"
 #include "kparse/analysis/document.h"
 
 namespace kparse::analysis {
 
-/// Marks text with a style, so that sections can build sentences with fmt::format. Page turns the marks into spans.
+/// Marks text with a style, so that sections can build sentences with format_text. Page turns the marks into spans.
 /// Marks do not nest.
 inline constexpr Painter styled(true);
 
@@ -27,13 +25,13 @@ class Page {
 
   /// Takes effect with the next block. `id` must be a literal.
   void section(std::string_view id) noexcept { next_section_ = id; }
-  void blank() { add(Blank{}); }
+  void blank();
   /// A blank line and a bold heading.
   void title(std::string_view text, std::size_t indent = 0);
   void heading(std::string_view text, std::size_t indent = 0);
   template <class... Arguments>
-  void line(std::size_t indent, fmt::format_string<Arguments...> format, Arguments&&... arguments) {
-    line(indent, Style::plain, fmt::format(format, std::forward<Arguments>(arguments)...));
+  void line(std::size_t indent, FormatString<Arguments...> format, const Arguments&... arguments) {
+    line(indent, Style::plain, format_text(format, arguments...));
   }
   void line(std::size_t indent, Style style, std::string_view text);
   void paragraph(std::string_view text, std::size_t indent, std::string_view lead = {});

@@ -4,8 +4,9 @@
 #include <cstring>
 #include <iterator>
 
-#include <fmt/format.h>
 #include <utf8proc.h>
+
+#include "base/support/format.h"
 
 namespace kparse::analysis {
 namespace {
@@ -53,12 +54,12 @@ void append_printable(std::string& to, std::string_view text) {
     if (length == 0 || is_control(code)) {
       const std::size_t shown = length == 0 ? 1 : length;
       for (std::size_t i = 0; i < shown; ++i)
-        fmt::format_to(std::back_inserter(to), "\\x{:02x}", static_cast<unsigned char>(text[i]));
+        to += format_text("\\x{:02x}", static_cast<unsigned char>(text[i]));
       text.remove_prefix(shown);
       continue;
     }
     if (is_deceptive(code)) {
-      fmt::format_to(std::back_inserter(to), "\\u{{{:x}}}", static_cast<std::uint32_t>(code));
+      to += format_text("\\u{{{:x}}}", static_cast<std::uint32_t>(code));
     } else {
       to.append(text.substr(0, length));
     }

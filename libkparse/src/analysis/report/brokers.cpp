@@ -6,9 +6,9 @@
 #include <map>
 #include <set>
 
+#include "base/support/sort_rows.h"
 #include "kparse/api_key.h"
 #include "kparse/convert.h"
-#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::report {
 

@@ -7,7 +7,7 @@
 
 #include "analysis/common/people.h"
 #include "analysis/common/topic_index.h"
-#include "analysis/render/sort_rows.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis::report {
 

@@ -3,9 +3,8 @@
 #include <algorithm>
 #include <iterator>
 
-#include <fmt/format.h>
-
 #include "analysis/common/bounded_table.h"
+#include "base/support/format.h"
 #include "capture/tcp/tcp.h"
 #include "model/core/connection_limit.h"
 #include "analysis/pipeline/event_order.h"
@@ -112,19 +111,19 @@ std::string_view unit_of(const TableLimit& t) noexcept {
 std::string not_seen(const TableLimit& t) {
   switch (t.why) {
     case Why::long_key:
-      return fmt::format("{}: {} skipped because of names longer than {}", t.name, human_count(t.left_out),
+      return format_text("{}: {} skipped because of names longer than {}", t.name, human_count(t.left_out),
                          human_bytes(t.limit));
-    case Why::cut: return fmt::format("names longer than {} were truncated", human_bytes(t.limit));
+    case Why::cut: return format_text("names longer than {} were truncated", human_bytes(t.limit));
     case Why::list:
-      return fmt::format("{}: {} truncated at {} entries", t.name, plural(t.left_out, "list"), human_count(t.limit));
+      return format_text("{}: {} truncated at {} entries", t.name, plural(t.left_out, "list"), human_count(t.limit));
     case Why::forgotten:
-      return fmt::format("{} without a SYN may be counted twice (only the last {} closed connections are remembered)",
+      return format_text("{} without a SYN may be counted twice (only the last {} closed connections are remembered)",
                          plural(t.left_out, "connection"), human_count(t.limit));
     case Why::holes:
-      return fmt::format("stopped waiting for missing TCP segments {} (the {} reorder buffer was full)", t.left_out == 1 ? "once" : plural(t.left_out, "time"), human_bytes(t.limit));
+      return format_text("stopped waiting for missing TCP segments {} (the {} reorder buffer was full)", t.left_out == 1 ? "once" : plural(t.left_out, "time"), human_bytes(t.limit));
     case Why::rows: break;
   }
-  return fmt::format("too many {} (limit {}): {} omitted", t.name, human_count(t.limit), human_count(t.left_out));
+  return format_text("too many {} (limit {}): {} omitted", t.name, human_count(t.limit), human_count(t.left_out));
 }
 
 }  // namespace kparse::analysis::report

@@ -5,12 +5,11 @@
 #include <set>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "analysis/render/human.h"
 #include "analysis/render/shell.h"
 #include "analysis/render/text.h"
 #include "analysis/report/report.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -119,7 +118,7 @@ MissingRecords missing_records(const Report& report, const RequiredHeader& requi
     missing.commands.push_back(filters.command(required.name, captures));
   }
   missing.introduction =
-      surplus == 0 ? "To list them:" : fmt::format("To list them, along with {}:", plural(surplus, "other record"));
+      surplus == 0 ? "To list them:" : format_text("To list them, along with {}:", plural(surplus, "other record"));
   return missing;
 }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/report/nodes.h"
 
-#include "analysis/render/sort_rows.h"
 #include "analysis/report/report.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis::report {
 

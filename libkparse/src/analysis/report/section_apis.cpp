@@ -4,15 +4,13 @@
 #include <set>
 #include <span>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "analysis/common/broker_speed.h"
 #include "analysis/render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/section_rates.h"
 #include "analysis/report/text_parts.h"
-#include "analysis/render/sort_rows.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -25,10 +23,10 @@ std::string versions_shown(const ApiRow& a) {
   constexpr std::size_t most = 3;
   for (std::size_t i = 0; i < std::min(most, versions.size()); ++i) {
     if (i > 0) out += " · ";
-    out += fmt::format("v{}", versions[i].first);
+    out += format_text("v{}", versions[i].first);
     if (versions.size() > 1) out += " ×" + human_count(versions[i].second);
   }
-  if (versions.size() > most) out += fmt::format(" · {} more", versions.size() - most);
+  if (versions.size() > most) out += format_text(" · {} more", versions.size() - most);
   return out;
 }
 
@@ -77,7 +75,7 @@ std::string queue_sentence(const ApiRow& a) {
     names += (names.empty() ? "" : " or ") + api_name(key);
     rest_ns -= static_cast<double>(ns) / static_cast<double>(a.queue_measured);
   }
-  return fmt::format("{} spent {:.0f} % of its latency (mean {}) behind earlier {} requests on the same connection.",
+  return format_text("{} spent {:.0f} % of its latency (mean {}) behind earlier {} requests on the same connection.",
                      api_name(a.key), std::floor(100 * queued_ns / mean_ns), brief_duration(std::llround(mean_ns)), names);
 }
 
@@ -87,11 +85,11 @@ std::vector<std::string> remarks(const ApiRow& a, bool of_clients, bool cut) {
   if (a.long_polls > 0) out.push_back("* excludes " + plural(a.long_polls, cut ? "long poll" : "empty long poll"));
   // In summaries up to 0.6.0, responses that could not be timed share that histogram.
   if (a.long_polls > a.other_latency.count() / 2)
-    out.back() += fmt::format(", p50 {}{}", brief_percentile(a.other_latency, 50),
+    out.back() += format_text(", p50 {}{}", brief_percentile(a.other_latency, 50),
                               of_clients ? " (fetch.max.wait.ms)" : "");
-  if (a.no_answer_due > 0) out.push_back(fmt::format("{} with acks=0", human_count(a.no_answer_due)));
+  if (a.no_answer_due > 0) out.push_back(format_text("{} with acks=0", human_count(a.no_answer_due)));
   if (slow_to_finish(a)) {
-    out.push_back(fmt::format("first byte after {} (p50), {} (p99)", brief_percentile(a.first_byte, 50), brief_percentile(a.first_byte, 99)));
+    out.push_back(format_text("first byte after {} (p50), {} (p99)", brief_percentile(a.first_byte, 50), brief_percentile(a.first_byte, 99)));
   }
   return out;
 }
@@ -185,7 +183,7 @@ void text_queued_by_broker(Page& page, const Report& r) {
     if (!may_wait && is_much_queued(row, r)) names.insert(api_name(row.key));
   }
   if (names.empty()) return;
-  page.paragraph(fmt::format("The latencies by broker include time behind earlier requests on the same connection ({}).", fmt::join(names, ", ")), 0);
+  page.paragraph(format_text("The latencies by broker include time behind earlier requests on the same connection ({}).", join_text(names, ", ")), 0);
 }
 
 void text_apis(Page& page, const Report& r) {

@@ -7,13 +7,12 @@
 #include <span>
 #include <tuple>
 
-#include <fmt/format.h>
-
 #include "analysis/render/human.h"
-#include "analysis/render/sort_rows.h"
 #include "analysis/report/report.h"
 #include "analysis/report/section_versions.h"
 #include "analysis/report/text_parts.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "kparse/api_key.h"
 
 namespace kparse::analysis::report {
@@ -47,8 +46,8 @@ std::string principal_shown(const ClientIdentity& c) {
   if (!c.authenticated) return std::string(none);
   const std::string_view refused = c.refused ? ", rejected" : "";
   const std::string mechanism = c.mechanism.empty() ? "SASL" : c.mechanism;
-  return c.principal.empty() ? fmt::format("({}{})", shown(mechanism), refused)
-                             : fmt::format("{} ({}{})", shown(c.principal), shown(mechanism), refused);
+  return c.principal.empty() ? format_text("({}{})", shown(mechanism), refused)
+                             : format_text("{} ({}{})", shown(c.principal), shown(mechanism), refused);
 }
 
 std::string hosts_shown(const ClientRow& c, std::size_t most) {
@@ -56,7 +55,7 @@ std::string hosts_shown(const ClientRow& c, std::size_t most) {
   for (const std::string& h : c.hosts.items()) names.push_back(shown(h));
   for (const std::string& h : c.proxied.items()) behind.push_back(shown(h));
   const std::string hosts = listed(names, most, c.hosts.cut());
-  return behind.empty() ? hosts : fmt::format("{} via {}", listed(behind, most, c.proxied.cut()), hosts);
+  return behind.empty() ? hosts : format_text("{} via {}", listed(behind, most, c.proxied.cut()), hosts);
 }
 
 /// Whether connections that named no software can belong to the program that did. Several programs may share a client

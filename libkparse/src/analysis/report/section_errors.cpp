@@ -3,14 +3,13 @@
 #include <map>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "analysis/common/failures.h"
 #include "analysis/common/people.h"
 #include "analysis/render/human.h"
-#include "analysis/render/sort_rows.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "kparse/api_key.h"
 #include "model/error_code.h"
 
@@ -19,7 +18,7 @@ namespace {
 
 std::string code_name(std::int16_t code) {
   const std::string_view name = error_name(code);
-  return name.empty() ? fmt::format("error {}", code) : std::string(name);
+  return name.empty() ? format_text("error {}", code) : std::string(name);
 }
 
 /// All of one code of one API.
@@ -34,7 +33,7 @@ struct Kind {
 
 std::string where(const NamedError& e) {
   if (const std::string& topic = e.topic.name_or_id(); !topic.empty()) {
-    const std::string partition = e.row.partition >= 0 ? fmt::format("-{}", e.row.partition) : "";
+    const std::string partition = e.row.partition >= 0 ? format_text("-{}", e.row.partition) : "";
     return shown(topic) + partition + e.topic.shown().substr(topic.size());
   }
   return e.row.group.empty() ? std::string() : "group " + shown(e.row.group);
@@ -133,8 +132,8 @@ void text_errors(Page& page, const Report& r) {
     if (is_between_brokers(r, k)) words.emplace_back("between brokers");
     if (!fine.empty()) words.push_back(styled(Style::dim, fine));
     const std::string label =
-        fmt::format("{:<{}}", code_name(k.code), name_width) +
-        fmt::format("  {:>{}}  {:<{}}  ", "×" + human_count(k.count), count_width, api_name(k.api_key), api_width);
+        format_text("{:<{}}", code_name(k.code), name_width) +
+        format_text("  {:>{}}  {:<{}}  ", "×" + human_count(k.count), count_width, api_name(k.api_key), api_width);
     page.items(2, label, words);
   }
   and_more(page, most, rows.size(), "error codes", r.data.errors.left_out > 0);

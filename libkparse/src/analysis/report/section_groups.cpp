@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "kparse/api_key.h"
 #include "analysis/render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
-#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -64,7 +63,7 @@ void text_groups(Page& page, const Report& r) {
   page.blank();
   page.table(table, 0);
   and_more(page, most, rows.size(), "groups", r.data.groups.left_out > 0);
-  if (all > rows.size()) page.line(2, Style::dim, fmt::format("{} named only in responses", plural(all - rows.size(), "more group")));
+  if (all > rows.size()) page.line(2, Style::dim, format_text("{} named only in responses", plural(all - rows.size(), "more group")));
 }
 
 }  // namespace kparse::analysis::report

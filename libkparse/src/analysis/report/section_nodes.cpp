@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: MIT
 // The table with one row for each broker, and the racks of consumers.
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "analysis/render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -21,9 +20,9 @@ std::string listeners_text(const Report& r, const Node& node) {
     const bool same_host = std::exchange(host, without_port(address)) == without_port(address);
     items.push_back(shown(address.substr(same_host ? host.size() : 0)));
     if (const auto purposes = r.nodes.at(address).purposes(); internal && !purposes.empty())
-      items.back() += fmt::format(" ({})", fmt::join(purposes, " and "));
+      items.back() += format_text(" ({})", join_text(purposes, " and "));
   }
-  return fmt::format("{}", fmt::join(items, ", "));
+  return join_text(items, ", ");
 }
 
 bool is_inferred(const Report& r, const Node& node) {
@@ -55,7 +54,7 @@ void text_unused_address(Page& page, const Report& r, const Node& node) {
     return;
   for (const auto& entry : r.nodes.listeners)
     if (model::match(node.advertised.front(), entry.first) == model::Match::yes) return;
-  page.paragraph(fmt::format("These clients only looked up the cluster. If one was meant to do more, check that it can "
+  page.paragraph(format_text("These clients only looked up the cluster. If one was meant to do more, check that it can "
                              "resolve and reach {}, which the broker's advertised.listeners sets.",
                              shown(node.advertised.front())),
                  0);
@@ -66,7 +65,7 @@ std::vector<std::string> node_cells(const Report& r, const Node& node) {
   for (const std::string& address : node.addresses)
     if (const ServerRow* const traffic = r.nodes.at(address).traffic) sum.merge(ServerRow(*traffic));
   const std::string dash(none);
-  std::string id = node.id ? fmt::format("{}{}", *node.id, is_inferred(r, node) ? "*" : "") : dash;
+  std::string id = node.id ? format_text("{}{}", *node.id, is_inferred(r, node) ? "*" : "") : dash;
   if (!node.id && !r.nodes.at(node.addresses.front()).shared.empty()) id = "several";
   std::vector<std::string> cells{listeners_text(r, node),        id,
                                  human_count(sum.connections),   human_count(sum.requests),

@@ -6,9 +6,8 @@
 #include <set>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "analysis/report/text_parts.h"
+#include "base/support/format.h"
 #include "base/support/saturate.h"
 
 namespace kparse::analysis::report {
@@ -35,7 +34,7 @@ std::string Rates::count(std::uint64_t n) const {
   if (n == 0) return std::string(none);
   const double rate = static_cast<double>(n) / seconds_;
   if (rate < 0.1) return "< 0.1";
-  return rate < 100 ? fmt::format("{:.1f}", rate) : human_count(rounded_rate(rate));
+  return rate < 100 ? format_text("{:.1f}", rate) : human_count(rounded_rate(rate));
 }
 
 std::string Rates::bytes(std::uint64_t n) const {

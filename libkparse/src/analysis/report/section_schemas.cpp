@@ -4,12 +4,11 @@
 #include <map>
 #include <tuple>
 
-#include <fmt/format.h>
-
 #include "analysis/common/topic_index.h"
 #include "analysis/render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -92,7 +91,7 @@ void text_schemas(Page& page, const Report& report) {
   const std::size_t most = report.rows_shown(20);
   for (std::size_t i = 0; i < std::min(most, lines.size()); ++i) {
     const SchemaRow& row = lines[i].row;
-    const std::string schema = row.name.empty() ? row.type : fmt::format("{} {}", row.type, row.name);
+    const std::string schema = row.name.empty() ? row.type : format_text("{} {}", row.type, row.name);
     table.row({shown(lines[i].topic.shown()), row.of_key ? "key" : "value", schema_id_shown(row),
                schema.empty() ? "unknown" : shown(schema, 60), human_count(row.records), brief_count(row.undecoded),
                row.produced ? shown(row.client) : "(only fetched)"});

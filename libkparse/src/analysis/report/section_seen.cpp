@@ -4,12 +4,11 @@
 #include <map>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "analysis/pipeline/not_seen.h"
 #include "analysis/render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -33,7 +32,7 @@ std::string span_of(const std::vector<capture::FileInfo>& inputs) {
   }
   if (!first || !last) return {};
   if (*first == *last) return human_time(*first).substr(0, 19) + " UTC";
-  return fmt::format("{} – {} UTC ({})", human_time(*first).substr(0, 19), until(*first, *last), human_duration(*last - *first));
+  return format_text("{} – {} UTC ({})", human_time(*first).substr(0, 19), until(*first, *last), human_duration(*last - *first));
 }
 
 /// Brokers by their ids; where an id is missing, addresses, of which a broker may have several.
@@ -60,7 +59,7 @@ std::string without_kafka(const Report& r) {
   const std::uint64_t encrypted = tls_conversations(s) - std::min(tls_conversations(s), s.tls_opened);
   if (all == 0) return "No TCP connections";
   if (encrypted == 0) return plural(all, "TCP connection") + ", no Kafka traffic found";
-  return fmt::format("{}, {} encrypted with TLS: no Kafka traffic could be read", plural(all, "TCP connection"), human_count(encrypted));
+  return format_text("{}, {} encrypted with TLS: no Kafka traffic could be read", plural(all, "TCP connection"), human_count(encrypted));
 }
 
 }  // namespace
@@ -167,8 +166,8 @@ std::string inputs_line(const Report& r) {
   std::uint64_t bytes = 0;
   for (const capture::FileInfo& f : inputs) bytes += f.bytes;
   std::string line = styled(Style::bold, files_shown(inputs)) + ": ";
-  if (inputs.size() > 1) line += fmt::format("{} files, ", inputs.size());
-  line += fmt::format("{}, {}", human_bytes(bytes), plural(r.summary.packets, "packet"));
+  if (inputs.size() > 1) line += format_text("{} files, ", inputs.size());
+  line += format_text("{}, {}", human_bytes(bytes), plural(r.summary.packets, "packet"));
   if (const std::string span = span_of(inputs); !span.empty()) line += ", " + span;
   return line;
 }
@@ -183,15 +182,15 @@ void text_totals(Page& page, const Report& r) {
   if (s.kafka_conversations == 0) {
     line = without_kafka(r);
   } else {
-    line += fmt::format(", {}{}, {}{}", r.data.clients.left_out > 0 ? "at least " : "", plural(clients, "client"),
+    line += format_text(", {}{}, {}{}", r.data.clients.left_out > 0 ? "at least " : "", plural(clients, "client"),
                         r.data.servers.left_out > 0 ? "at least " : "", brokers_shown(r));
-    line += fmt::format(", {}, {}", plural(s.requests, "request"), plural(s.responses, "response"));
-    if (s.records > 0) line += fmt::format(", {}", plural(s.records, "record"));
+    line += format_text(", {}, {}", plural(s.requests, "request"), plural(s.responses, "response"));
+    if (s.records > 0) line += format_text(", {}", plural(s.records, "record"));
   }
   page.line(0, "{}", line);
   if (const EncryptedShare hidden = encrypted_share(r.data); hidden.bytes > 0 && s.kafka_conversations > 0)
     page.line(0, Style::yellow,
-              fmt::format("Still encrypted: {} of the traffic ({} on {})", human_share(hidden.bytes, hidden.bytes + hidden.read_bytes),
+              format_text("Still encrypted: {} of the traffic ({} on {})", human_share(hidden.bytes, hidden.bytes + hidden.read_bytes),
                           human_bytes(hidden.bytes), plural(hidden.connections, "TLS connection")));
 }
 

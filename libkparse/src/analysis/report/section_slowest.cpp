@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "analysis/render/human.h"
-#include "analysis/render/sort_rows.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "kparse/api_key.h"
 
 namespace kparse::analysis::report {
@@ -41,16 +40,16 @@ std::string broker_shown(const Report& r, const std::string& address) {
 std::string packets(const Report& r, const SlowExchange& e) {
   if (!answered(e)) return place(r, e.request).substr(std::string_view("packet ").size());
   if (r.summary.inputs.size() <= 1)
-    return fmt::format("{} – {}", human_count(e.request.packet), human_count(e.last.packet));
+    return format_text("{} – {}", human_count(e.request.packet), human_count(e.last.packet));
   const std::string from = human_count(e.request.packet), to = human_count(e.last.packet);
-  if (e.last.file == e.request.file) return fmt::format("{} – {} of {}", from, to, capture_shown(r, e.last));
-  return fmt::format("{} of {} – {} of {}", from, capture_shown(r, e.request), to, capture_shown(r, e.last));
+  if (e.last.file == e.request.file) return format_text("{} – {} of {}", from, to, capture_shown(r, e.last));
+  return format_text("{} of {} – {} of {}", from, capture_shown(r, e.request), to, capture_shown(r, e.last));
 }
 
 std::string remark(const SlowExchange& e) {
   if (!answered(e)) return "no response";
   if (e.api_key == api_key::join_group || e.api_key == api_key::sync_group) return "waits for the other members";
-  if (e.max_wait_ms > 0) return fmt::format("max wait was {} ms", e.max_wait_ms);
+  if (e.max_wait_ms > 0) return format_text("max wait was {} ms", e.max_wait_ms);
   if (e.latency_ns - e.first_byte_ns > e.latency_ns / 10) return "first byte after " + brief_duration(e.first_byte_ns);
   return {};
 }
@@ -92,7 +91,7 @@ void text_slowest(Page& page, const Report& r) {
   const std::size_t most = r.rows_shown(6);
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
     const SlowExchange& e = rows[i];
-    table.row({api_name(e.api_key), fmt::format("v{}", e.version),
+    table.row({api_name(e.api_key), format_text("v{}", e.version),
                (answered(e) ? "" : ">") + brief_duration(e.latency_ns), shown(e.client), broker_shown(r, e.server),
                human_time(e.request_last.time_ns).substr(11), packets(r, e), styled(Style::dim, remark(e))});
   }

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "analysis/render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
-#include "analysis/render/sort_rows.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -56,22 +55,22 @@ void text_tls(Page& page, const Report& r) {
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
     const TlsRow& t = *rows[i];
     const std::string agreed =
-        t.version == 0 ? std::string(none) : fmt::format("{}  {}", tls_version_text(t.version), suite_of(t));
+        t.version == 0 ? std::string(none) : format_text("{}  {}", tls_version_text(t.version), suite_of(t));
     table.row({shown(t.server), human_count(t.conversations), brief_count(t.opened),
                t.opened_bytes == 0 ? std::string(none) : human_bytes(t.opened_bytes),
                t.sealed_bytes == 0 ? std::string(none) : human_bytes(t.sealed_bytes), agreed,
                t.sni.empty() ? std::string(none) : shown(t.sni)});
     std::vector<std::string>& remarks = of_row.emplace_back();
-    if (t.resumed > 0) remarks.push_back(fmt::format("{} resumed", human_count(t.resumed)));
+    if (t.resumed > 0) remarks.push_back(format_text("{} resumed", human_count(t.resumed)));
     if (t.key_updates > 0) remarks.push_back(plural(t.key_updates, "key update"));
     if (t.found_again > 0)
-      remarks.push_back(fmt::format("resynchronized {} after lost bytes",
+      remarks.push_back(format_text("resynchronized {} after lost bytes",
                                     t.found_again == 1 ? "once" : human_count(t.found_again) + " times"));
     if (t.failed_records > 0)
-      remarks.push_back(fmt::format("{} failed authentication", plural(t.failed_records, "TLS record")));
-    if (t.early_data > 0) remarks.push_back(fmt::format("{} of 0-RTT data skipped", human_bytes(t.early_data)));
+      remarks.push_back(format_text("{} failed authentication", plural(t.failed_records, "TLS record")));
+    if (t.early_data > 0) remarks.push_back(format_text("{} of 0-RTT data skipped", human_bytes(t.early_data)));
     for (const auto& [alert, n] : t.alerts)
-      remarks.push_back(fmt::format("alert {}{}", shown(alert), n == 1 ? "" : fmt::format(" ×{}", human_count(n))));
+      remarks.push_back(format_text("alert {}{}", shown(alert), n == 1 ? "" : format_text(" ×{}", human_count(n))));
   }
   page.blank();
   page.table(table, 0);

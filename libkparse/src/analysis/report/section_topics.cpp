@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "analysis/common/topic_index.h"
 #include "analysis/render/human.h"
-#include "analysis/render/sort_rows.h"
 #include "analysis/report/report.h"
 #include "analysis/report/section_rates.h"
 #include "analysis/report/text_parts.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "protocol/dump/payload.h"
 
 namespace kparse::analysis::report {
@@ -48,16 +47,16 @@ std::string codecs_shown(const TopicRow& row) {
   if (used.size() == 1) return row.codecs[0] > 0 ? "uncompressed" : used[0].second;
   sort_rows(used, [](const auto& a, const auto& b) { return a.first > b.first; });
   std::string out;
-  for (const auto& [n, name] : used) out += fmt::format("{}{} ×{}", out.empty() ? "" : ", ", name, human_count(n));
+  for (const auto& [n, name] : used) out += format_text("{}{} ×{}", out.empty() ? "" : ", ", name, human_count(n));
   return out;
 }
 
 std::string looks_shown(const CarrierTally::Agreed& a) {
   std::string ids;
-  for (const std::uint64_t id : a.ids) ids += fmt::format("{}{}", ids.empty() ? ", id " : " ", id);
+  for (const std::uint64_t id : a.ids) ids += format_text("{}{}", ids.empty() ? ", id " : " ", id);
   const double percent = 100.0 * static_cast<double>(a.records) / static_cast<double>(a.of);
-  const std::string share = a.records == a.of ? std::string("100 %") : fmt::format("{:.1f} %", std::min(percent, 99.9));
-  return fmt::format("looks like {}{} ({})", info_of(a.carrier).title, ids, share);
+  const std::string share = a.records == a.of ? std::string("100 %") : format_text("{:.1f} %", std::min(percent, 99.9));
+  return format_text("looks like {}{} ({})", info_of(a.carrier).title, ids, share);
 }
 
 std::string bytes_or_none(std::uint64_t n) { return n == 0 ? std::string(none) : human_bytes(n); }
@@ -68,7 +67,7 @@ std::vector<std::string> first_of(std::vector<std::string> names, std::size_t mo
   if (names.size() <= most) return names;
   const std::size_t more = names.size() - most;
   names.resize(most);
-  names.push_back(fmt::format("{} more (see --all)", human_count(more)));
+  names.push_back(format_text("{} more (see --all)", human_count(more)));
   return names;
 }
 
@@ -116,14 +115,14 @@ void text_record_totals(Page& page, const Report& r) {
     fetched += t.row.fetched.records - copies;
     replicated += copies;
   }
-  std::string text = fmt::format("{} produced, {} fetched", human_count(produced), human_count(fetched));
-  if (replicated > 0) text += fmt::format(", {} replicated", human_count(replicated));
-  if (s.control_records > 0) text += fmt::format(", and {}", plural(s.control_records, "marker"));
-  text += fmt::format("{} in {}", replicated + s.control_records > 0 ? "," : "", plural(s.batches, "batch", "batches"));
-  text += fmt::format(", {} of keys, {} of values", human_bytes(s.key_bytes), human_bytes(s.value_bytes));
-  if (s.headers > 0) text += fmt::format(", {} in {}", human_bytes(s.header_bytes), plural(s.headers, "header"));
+  std::string text = format_text("{} produced, {} fetched", human_count(produced), human_count(fetched));
+  if (replicated > 0) text += format_text(", {} replicated", human_count(replicated));
+  if (s.control_records > 0) text += format_text(", and {}", plural(s.control_records, "marker"));
+  text += format_text("{} in {}", replicated + s.control_records > 0 ? "," : "", plural(s.batches, "batch", "batches"));
+  text += format_text(", {} of keys, {} of values", human_bytes(s.key_bytes), human_bytes(s.value_bytes));
+  if (s.headers > 0) text += format_text(", {} in {}", human_bytes(s.header_bytes), plural(s.headers, "header"));
   if (s.compressed_bytes > 0) {
-    text += fmt::format("; {} compressed to {} ({:.1f}:1)", human_bytes(s.uncompressed_bytes),
+    text += format_text("; {} compressed to {} ({:.1f}:1)", human_bytes(s.uncompressed_bytes),
                         human_bytes(s.compressed_bytes),
                         static_cast<double>(s.uncompressed_bytes) / static_cast<double>(s.compressed_bytes));
   }
@@ -282,7 +281,7 @@ void text_topics(Page& page, const Report& r) {
         {name, brief_count(row.partitions.count()) + (row.partitions.cut() ? "+" : ""),
          brief_count(row.produced.records), brief_count(row.fetched.records - copies),
          bytes_or_none(row.produced.bytes + row.fetched.bytes), codecs_shown(row), size(50), size(99), size(100),
-         row.records_per_batch.count() == 0 ? std::string(none) : fmt::format("{:.1f}", row.records_per_batch.mean())});
+         row.records_per_batch.count() == 0 ? std::string(none) : format_text("{:.1f}", row.records_per_batch.mean())});
     if (replicas) cells.insert(cells.begin() + 4, brief_count(copies));
     table.row(std::move(cells));
     std::vector<std::string> words = producers_shown(r, *rows[i]);

@@ -3,13 +3,12 @@
 #include <algorithm>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "analysis/common/phrases.h"
 #include "analysis/pipeline/not_seen.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
 #include "analysis/render/human.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -32,17 +31,17 @@ std::vector<std::string> of_the_streams(const Report& r) {
   const bool lacks_bytes = s.lost_bytes > 0 || s.one_way > 0;
   if (r.edges) out = partial_messages(s, *r.edges, lacks_bytes || r.least_rows == SIZE_MAX);
   if (const std::uint64_t resyncs = s.resyncs - std::min(s.resyncs, s.resyncs_at_start); resyncs > 0)
-    out.push_back(fmt::format("resynchronized {}", resyncs == 1 ? "once" : human_count(resyncs) + " times"));
+    out.push_back(format_text("resynchronized {}", resyncs == 1 ? "once" : human_count(resyncs) + " times"));
   const std::uint64_t broken = s.undecoded - std::min(s.undecoded, s.incomplete + s.unknown_frames);
-  if (broken > 0) out.push_back(fmt::format("{} only partly decoded", plural(broken, "message")));
-  if (s.unknown_frames > 0) out.push_back(fmt::format("{} with an API or version that kparse does not know", plural(s.unknown_frames, "message")));
+  if (broken > 0) out.push_back(format_text("{} only partly decoded", plural(broken, "message")));
+  if (s.unknown_frames > 0) out.push_back(format_text("{} with an API or version that kparse does not know", plural(s.unknown_frames, "message")));
   if (s.batches_redacted > 0)
-    out.push_back(fmt::format("the records and headers of {}, which count by their batch header",
+    out.push_back(format_text("the records and headers of {}, which count by their batch header",
                               plural(s.batches_redacted, "redacted batch", "redacted batches")));
   if (s.batches_unread > 0)
     out.push_back(plural(s.batches_unread, "batch", "batches") + " not fully readable" + batch_limit_advice(s.batches_over_limit));
-  if (s.unread_snapshot_bytes > 0) out.push_back(fmt::format("{} of metadata snapshots whose beginning is missing", human_bytes(s.unread_snapshot_bytes)));
-  if (s.roles_guessed > 0) out.push_back(fmt::format("client and broker roles guessed for {}", plural(s.roles_guessed, "connection")));
+  if (s.unread_snapshot_bytes > 0) out.push_back(format_text("{} of metadata snapshots whose beginning is missing", human_bytes(s.unread_snapshot_bytes)));
+  if (s.roles_guessed > 0) out.push_back(format_text("client and broker roles guessed for {}", plural(s.roles_guessed, "connection")));
   for (const TableLimit& t : r.full)
     // Lint skips the same batches, and its entry has only one of the two limits.
     if (!follows_budget(t) && !(s.batches_over_limit > 0 && t.name.ends_with("bytes of a batch"))) out.push_back(not_seen(t));
@@ -64,23 +63,23 @@ std::vector<std::string> strange(const Report& r) {
   const Seen& s = r.data.seen;
   const capture::TcpStats& tcp = r.summary.tcp;
   std::vector<std::string> out;
-  if (s.crc_bad > 0) out.push_back(fmt::format("{} with a wrong CRC", plural(s.crc_bad, "batch", "batches")));
+  if (s.crc_bad > 0) out.push_back(format_text("{} with a wrong CRC", plural(s.crc_bad, "batch", "batches")));
   if (s.throttled > 0) out.push_back(plural(s.throttled, "throttled response"));
-  if (tcp.conflicting_bytes > 0) out.push_back(fmt::format("{} retransmitted with different content", plural(tcp.conflicting_bytes, "byte")));
+  if (tcp.conflicting_bytes > 0) out.push_back(format_text("{} retransmitted with different content", plural(tcp.conflicting_bytes, "byte")));
   std::map<TlsSealed, std::uint64_t> sealed;
   for (const auto& [key, row] : r.data.tls.by_key)
     for (const auto& [why, n] : row.sealed) sealed[why] += n;
   if (const auto found = sealed.find(TlsSealed::plainClient); found != sealed.end())
-    out.push_back(fmt::format("{} on a TLS port", plural(found->second, "plaintext client")));
+    out.push_back(format_text("{} on a TLS port", plural(found->second, "plaintext client")));
   if (const auto found = sealed.find(TlsSealed::noAnswer); found != sealed.end())
-    out.push_back(fmt::format("{} that got no TLS response{}", plural(found->second, "TLS client"),
+    out.push_back(format_text("{} that got no TLS response{}", plural(found->second, "TLS client"),
                               may_have_plaintext_listener(r) ? " (a plaintext listener?)" : ""));
   if (const auto found = sealed.find(TlsSealed::refused); found != sealed.end())
     out.push_back(plural(found->second, "failed TLS handshake"));
-  if (s.proxied > 0) out.push_back(fmt::format("{} with a PROXY protocol header", plural(s.proxied, "connection")));
+  if (s.proxied > 0) out.push_back(format_text("{} with a PROXY protocol header", plural(s.proxied, "connection")));
   std::uint64_t nameless = 0;
   for (const NamedTopic& t : r.topics) nameless += t.label.name.empty() && !t.label.id.empty();
-  if (nameless > 0) out.push_back(fmt::format("{} known only by id (--topic-ids FILE gives names)", plural(nameless, "topic")));
+  if (nameless > 0) out.push_back(format_text("{} known only by id (--topic-ids FILE gives names)", plural(nameless, "topic")));
   return out;
 }
 
@@ -90,7 +89,7 @@ void text_seen(Page& page, const Report& r) {
   std::vector<std::string> others;
   for (const auto& [what, n] : r.data.seen.others) {
     const std::uint64_t opened = what == "TLS" ? std::min(n, r.data.seen.tls_opened) : 0;
-    if (n > opened) others.push_back(fmt::format("{} {}", human_count(n - opened), what == "TLS" ? "TLS (encrypted)" : printable(what)));
+    if (n > opened) others.push_back(format_text("{} {}", human_count(n - opened), what == "TLS" ? "TLS (encrypted)" : printable(what)));
   }
   if (!others.empty()) page.items(0, "Not read as Kafka: ", others);
   const std::vector<std::string> odd = strange(r);

@@ -9,10 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "analysis/report/text_parts.h"
+#include "base/support/format.h"
 #include "kparse/api_key.h"
 
 namespace kparse::analysis::report {
@@ -50,9 +48,9 @@ std::string ranges_text(const ServersOfClient& servers, std::int16_t key) {
       continue;
     }
     const auto [lowest, highest] = range->second;
-    texts.insert(lowest == highest ? fmt::format("v{}", lowest) : fmt::format("v{} to v{}", lowest, highest));
+    texts.insert(lowest == highest ? format_text("v{}", lowest) : format_text("v{} to v{}", lowest, highest));
   }
-  return fmt::format("{}", fmt::join(texts, ", "));
+  return join_text(texts, ", ");
 }
 
 /// A mark must hold whichever server got the requests.
@@ -70,11 +68,11 @@ std::string mark(const ServersOfClient& servers, std::int16_t key, const UsedVer
     const auto includes = [&entry](const auto& range) {
       return range.first <= entry.first && entry.first <= range.second;
     };
-    if (std::ranges::none_of(ranges, includes)) outside.push_back(fmt::format("v{}", entry.first));
+    if (std::ranges::none_of(ranges, includes)) outside.push_back(format_text("v{}", entry.first));
   }
   // A client has to send ApiVersions before it knows the range (KIP-511).
   if (!outside.empty() && key != api_key::api_versions)
-    return styled(Style::red, fmt::format("outside: {}", fmt::join(outside, ", ")));
+    return styled(Style::red, format_text("outside: {}", join_text(outside, ", ")));
   const std::int16_t newest = used.rbegin()->first;
   const auto has_newer = [newest](const auto& range) { return newest < range.second; };
   return comparable && std::ranges::all_of(ranges, has_newer) ? "behind" : "";
@@ -85,7 +83,7 @@ std::vector<Cells> rows_of_client(const ClientRow& client, const ServersOfClient
   for (const auto& [key, used] : client.calls.by_api()) {
     if (find_api(key) == nullptr) continue;
     std::vector<std::string> versions;
-    for (const auto& entry : used) versions.push_back(fmt::format("v{}", entry.first));
+    for (const auto& entry : used) versions.push_back(format_text("v{}", entry.first));
     rows.push_back({api_name(key), listed(versions, 8), ranges_text(servers, key), mark(servers, key, used)});
   }
   return rows;
@@ -104,7 +102,7 @@ void text_versions(Page& page, const Report& report, std::span<const ClientRow> 
     const bool changed = std::ranges::any_of(servers.with_ranges, &ServerRow::versions_changed);
     std::string name = shown(client.identity.name);
     for (Cells& cells : rows_of_client(client, servers)) {
-      cells[2] += fmt::format("{}{}", servers.are_all ? "" : " *", changed ? " +" : "");
+      cells[2] += format_text("{}{}", servers.are_all ? "" : " *", changed ? " +" : "");
       table.row({std::exchange(name, ""), cells[0], cells[1], cells[2], cells[3]});
       any = true;
     }

@@ -4,16 +4,15 @@
 #include <algorithm>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "analysis/render/human.h"
+#include "base/support/format.h"
 #include "platform/paths.h"
 
 namespace kparse::analysis::report {
 
 std::string api_name(std::int16_t key) {
   const std::string_view name = name_of_api(key);
-  return name.empty() ? fmt::format("API key {}", key) : std::string(name);
+  return name.empty() ? format_text("API key {}", key) : std::string(name);
 }
 
 std::string files_shown(const std::vector<capture::FileInfo>& files) {
@@ -49,7 +48,7 @@ void and_more(Page& page, std::size_t shown, std::size_t all, std::string_view w
   if (shown >= all) return;
   std::string noun(what);
   if (const std::size_t s = (noun + " ").find("s "); all - shown == 1 && s != std::string::npos) noun.erase(s, 1);
-  page.line(2, Style::dim, fmt::format("… {}{} more {} (see --all)", at_least ? "at least " : "", human_count(all - shown), noun));
+  page.line(2, Style::dim, format_text("… {}{} more {} (see --all)", at_least ? "at least " : "", human_count(all - shown), noun));
 }
 
 std::string brief_duration(std::int64_t ns) {
@@ -85,13 +84,13 @@ std::string listed(const std::vector<std::string>& items, std::size_t limit, boo
   std::string out;
   const std::size_t n = items.size() > limit ? limit : items.size();
   for (std::size_t i = 0; i < n; ++i) out += (i > 0 ? ", " : "") + items[i];
-  if (items.size() > n) return fmt::format("{} and {}{} more", out, cut ? "at least " : "", human_count(items.size() - n));
+  if (items.size() > n) return format_text("{} and {}{} more", out, cut ? "at least " : "", human_count(items.size() - n));
   return cut ? out + " and perhaps more" : out;
 }
 
 std::string place(const Report& r, const Stamp& stamp) {
   const std::string packet = "packet " + human_count(stamp.packet);
-  return r.summary.inputs.size() > 1 ? fmt::format("{} of {}", packet, capture_shown(r, stamp)) : packet;
+  return r.summary.inputs.size() > 1 ? format_text("{} of {}", packet, capture_shown(r, stamp)) : packet;
 }
 
 }  // namespace kparse::analysis::report

@@ -4,11 +4,10 @@
 #include <algorithm>
 #include <array>
 
-#include <fmt/format.h>
-
 #include "analysis/render/human.h"
-#include "analysis/render/sort_rows.h"
 #include "analysis/report/text_parts.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis {
 
@@ -133,7 +132,7 @@ void compose(Page& page, const TlsEstimates& estimates, std::size_t most) {
   and_more(page, most, rows.size(), "estimates", estimates.left_out > 0);
   std::string note = "Estimated from the sizes and times of TLS records. A consumer's times include its wait for data.";
   if (withheld) note += " A ? stands where requests and responses did not pair up.";
-  if (others > 0) note += fmt::format(" Not listed: {}, idle or unlike Kafka's.", plural(others, "connection"));
+  if (others > 0) note += format_text(" Not listed: {}, idle or unlike Kafka's.", plural(others, "connection"));
   page.paragraph(note, 2);
 }
 

@@ -5,8 +5,6 @@
 #include <type_traits>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "analysis/audit/audit_observer.h"
 #include "analysis/common/selection.h"
 #include "analysis/common/topic_names.h"
@@ -32,6 +30,7 @@
 #include "analysis/timeline/timeline_analyzer.h"
 #include "analysis/trace/trace_observer.h"
 #include "analysis/transactions/txn_observer.h"
+#include "base/support/format.h"
 #include "model/cluster/brokers.h"
 #include "model/cluster/routing.h"
 #include "model/cluster/topic_inference.h"
@@ -122,9 +121,9 @@ std::string wrong_with(const AnalyzerOptions& options, const FilterOptions& filt
 
 template <class T, class... Arguments>
 T& Analyzers::make(bool unselected, Arguments&&... arguments) {
-  auto owned = std::make_unique<T>(std::forward<Arguments>(arguments)...);
-  T& analyzer = *owned;
-  own_.push_back(std::move(owned));
+  // std::make_unique<T> would compile each analyzer's destructor here again.
+  T& analyzer = *new T(std::forward<Arguments>(arguments)...);
+  own_.push_back(decltype(own_)::value_type(&analyzer));
   all_.push_back({&analyzer, unselected});
   return analyzer;
 }

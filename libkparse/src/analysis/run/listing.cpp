@@ -4,8 +4,6 @@
 #include <algorithm>
 #include <memory>
 
-#include <fmt/format.h>
-
 #include "analysis/frames/end_tracker.h"
 #include "analysis/frames/frame_observer.h"
 #include "analysis/pipeline/asked_packets.h"
@@ -31,6 +29,7 @@
 #include "analysis/run/record_reading.h"
 #include "analysis/run/row_choice.h"
 #include "analysis/run/segment_records.h"
+#include "base/support/format.h"
 #include "kparse/analysis/pipeline.h"
 #include "kparse/analysis/rows.h"
 #include "kparse/api_key.h"
@@ -84,8 +83,8 @@ std::string no_message_matches(const MessageFilter& filter, std::uint64_t seen) 
     return "No messages match --packet: it has no bytes of a Kafka message, or only repeats them";
   std::string options = filter.packets.empty() ? "" : " --packet";
   if (filter.errors) options += " --errors";
-  if (filter.slower_than_ns) options += fmt::format(" --slower-than '{}'", human_duration(*filter.slower_than_ns));
-  return fmt::format("No messages match{}. Messages searched: {}", options, human_count(seen));
+  if (filter.slower_than_ns) options += format_text(" --slower-than '{}'", human_duration(*filter.slower_than_ns));
+  return format_text("No messages match{}. Messages searched: {}", options, human_count(seen));
 }
 
 /// The end of a connection has no API, topic, group or latency.
@@ -160,7 +159,7 @@ Status list_messages(ListingInput& input, const ListingSetup& setup, EntryLimit&
   } else if (!filter.packets.empty() && packets.empty() && status.ok()) {
     diagnostics_of(pipeline).warning("", "--packet: the capture has no such packet");
   } else if (selection.filters() && (describes || selection.seen() > 0) && limit.entries() == 0 && !any_end) {
-    const std::string content = packets.size() == 1 ? fmt::format(" ({})", packets[0].content) : "";
+    const std::string content = packets.size() == 1 ? format_text(" ({})", packets[0].content) : "";
     diagnostics_of(pipeline).warning("", no_message_matches(filter, selection.seen()) + content);
   }
   return status;
@@ -194,13 +193,13 @@ std::unique_ptr<RecordOut> make_record_out(const ListingSetup& o, const RecordEx
 }
 
 std::string cut_batches_text(const UnreadBatches& unread, bool listed) {
-  std::string text = fmt::format("the capture has cut {} batch{}, the first in the message at packet {}",
+  std::string text = format_text("the capture has cut {} batch{}, the first in the message at packet {}",
                                  human_count(unread.cut), unread.cut == 1 ? "" : "es", unread.cut_at.packet);
   if (unread.cut_records > 0)
-    text += fmt::format(": no CRC verifies the {} before the cut{}", plural(unread.cut_records, "whole record"),
+    text += format_text(": no CRC verifies the {} before the cut{}", plural(unread.cut_records, "whole record"),
                         listed ? "" : " (left out; --unverified lists such records)");
   if (unread.cut_and_compressed > 0)
-    text += fmt::format(". No record can be decompressed from {}",
+    text += format_text(". No record can be decompressed from {}",
                         unread.cut == 1 ? "it" : human_count(unread.cut_and_compressed) + " of them");
   return text;
 }
@@ -214,29 +213,29 @@ void warn_of_unread(RecordObserver& observer, const ListingSetup& options, Diagn
   if (batches.wrong_crcs > 0) {
     diagnostics.warning(
         file_of(batches.wrong_crc_at),
-        fmt::format("{} batch{} with a wrong CRC, the first in the message at packet {}: records may be damaged",
+        format_text("{} batch{} with a wrong CRC, the first in the message at packet {}: records may be damaged",
                     human_count(batches.wrong_crcs), batches.wrong_crcs == 1 ? "" : "es", batches.wrong_crc_at.packet));
   }
   if (batches.redacted > 0)
-    diagnostics.warning("", fmt::format("the records of {} are not listed: kparse extract has redacted them",
+    diagnostics.warning("", format_text("the records of {} are not listed: kparse extract has redacted them",
                                         plural(batches.redacted, "compressed batch", "compressed batches")));
   if (batches.malformed > 0) {
     const Stamp at = batches.malformed_at;
     diagnostics.warning(
-        file_of(at), fmt::format("{} batch{} could not be read to the end, the first in the message at packet {}: {}",
+        file_of(at), format_text("{} batch{} could not be read to the end, the first in the message at packet {}: {}",
                                  human_count(batches.malformed), batches.malformed == 1 ? "" : "es", at.packet,
                                  explain_error(batches.error)));
   }
   if (batches.cut > 0) diagnostics.warning(file_of(batches.cut_at), cut_batches_text(batches, options.unverified));
   if (unread.undecoded > 0) {
     diagnostics.warning(file_of(unread.undecoded_at),
-                        fmt::format("records may be missing: {} could not be decoded, the first at packet {}, where {}",
+                        format_text("records may be missing: {} could not be decoded, the first at packet {}, where {}",
                                     plural(unread.undecoded, "message"), unread.undecoded_at.packet,
                                     explain_error(unread.undecoded_error)));
   }
   if (unread.unmatched > 0) {
     diagnostics.warning(file_of(unread.unmatched_at),
-                        fmt::format("fetched records may be missing: the capture has {} without a request, the first "
+                        format_text("fetched records may be missing: the capture has {} without a request, the first "
                                     "at packet {}, which cannot be decoded{}",
                                     plural(unread.unmatched, "response"), unread.unmatched_at.packet,
                                     unread.unmatched_has_batches && !options.unmatched
@@ -245,7 +244,7 @@ void warn_of_unread(RecordObserver& observer, const ListingSetup& options, Diagn
   }
   if (unread.snapshot_bytes > 0) {
     diagnostics.warning(
-        "", fmt::format("{} of KRaft snapshots could not be read, because their start is not in the captures",
+        "", format_text("{} of KRaft snapshots could not be read, because their start is not in the captures",
                         human_bytes(unread.snapshot_bytes)));
   }
 }
@@ -309,7 +308,7 @@ Status write_records(ListingInput& input, const ListingSetup& setup, EntryLimit&
   if (filtered && !input.explained && observer.reader().batches() == 0)
     diagnostics_of(pipeline).warning("", no_records_match(pipeline));
   if (masked && masked->changed() > 0)
-    diagnostics_of(pipeline).warning("", fmt::format("credentials in {} are redacted; --secrets show prints them",
+    diagnostics_of(pipeline).warning("", format_text("credentials in {} are redacted; --secrets show prints them",
                                                      plural(masked->changed(), "record")));
   warn_of_unread(observer, setup, diagnostics_of(pipeline));
   return status;
@@ -323,7 +322,7 @@ Status list_records(ListingInput& input, const ListingSetup& setup, EntryLimit& 
       !names_log_segments(setup.captures, may_wait, pipeline.stop))
     return write_records(input, setup, limit, out, false);
   if (!for_traffic.empty()) {
-    std::string wrong = fmt::format("{} is only for captures, and cannot be used with log segments", for_traffic);
+    std::string wrong = format_text("{} is only for captures, and cannot be used with log segments", for_traffic);
     diagnostics_of(pipeline).error("", wrong);
     return {Failure::bad_filter, std::move(wrong)};
   }

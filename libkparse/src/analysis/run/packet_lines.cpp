@@ -4,9 +4,8 @@
 #include <algorithm>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "analysis/render/human.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis {
 
@@ -35,8 +34,8 @@ void PacketLines::describe(const std::vector<PacketRange>& ranges,
     if (!wanted[i] || (uses_[i].starts_message && !p.ends_connection)) continue;
     const std::string_view use =
         uses_[i].in_message ? "; sent within a message above" : "; not readable as Kafka, or a retransmission";
-    emit(fmt::format("packet {}  {} UTC  {}{}{}", p.number, human_time(p.time_ns),
-                     p.source.empty() ? "" : fmt::format("{} > {}  ", p.source, p.destination), p.content,
+    emit(format_text("packet {}  {} UTC  {}{}{}", p.number, human_time(p.time_ns),
+                     p.source.empty() ? "" : format_text("{} > {}  ", p.source, p.destination), p.content,
                      p.has_payload ? use : ""));
   }
 }

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 // The report's table of groups and other readers.
-#include <fmt/format.h>
 
 #include "analysis/render/human.h"
 #include "analysis/render/table.h"
 #include "analysis/report/text_parts.h"
 #include "analysis/run/full_report.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis {
 namespace {
@@ -33,7 +33,7 @@ std::vector<ReaderRow> reader_rows(const FullReport& all, const timeline::View& 
       if (!who.group.empty())
         group(who.group).state = state;
       else if (who.broker)
-        rows.push_back({fmt::format("broker {} (follower)", *who.broker), state});
+        rows.push_back({format_text("broker {} (follower)", *who.broker), state});
       else
         rows.push_back({report::shown(incidents::client_name(who.client_id, who.address)), state});
     }
@@ -52,7 +52,7 @@ std::string lag_text(const ReaderState& state) {
 std::string partitions_text(const ReaderState& state) {
   if (state.partitions == 0 || state.lag_by_fetches) return std::string(report::none);
   const bool may_be_more = state.partial && state.measured == state.partitions;
-  return fmt::format("{} of {}{}", state.measured, may_be_more ? "≥ " : "", state.partitions);
+  return format_text("{} of {}{}", state.measured, may_be_more ? "≥ " : "", state.partitions);
 }
 
 }  // namespace

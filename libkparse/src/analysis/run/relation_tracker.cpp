@@ -74,9 +74,7 @@ void RelationTracker::end_request(const ConversationInfo& /*connection*/, const 
   if (!error || !request.known) return;
   names_.each(
       *request.api->request, request.body_version(), request.body,
-      [this](const TopicRef& topic) {
-        on_partition({.topic = {kept_name(topic.name), topic.id}, .partition = -1});
-      },
+      [this](const TopicRef& topic) { on_partition({.topic = {kept_name(topic.name), topic.id}, .partition = -1}); },
       [this](std::string_view group) { on_group({.group = kept_name(group), .member = {}}); });
 }
 

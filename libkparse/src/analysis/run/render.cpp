@@ -7,8 +7,6 @@
 #include <string>
 #include <vector>
 
-#include <fmt/ranges.h>
-
 #include "analysis/audit/audit.h"
 #include "analysis/audit/clients.h"
 #include "analysis/common/inferred_names.h"
@@ -28,6 +26,7 @@
 #include "analysis/trace/trace_out.h"
 #include "analysis/transactions/txn_out.h"
 #include "base/support/extract_inputs.h"
+#include "base/support/format.h"
 #include "protocol/schema/releases.h"
 
 namespace kparse::analysis {
@@ -79,7 +78,7 @@ std::string_view missing_analyzer(const Summary& summary, View view) {
 
 Status check_view(const Summary& summary, const RenderOptions& options) {
   if (const std::string_view missing = missing_analyzer(summary, options.view); !missing.empty())
-    return {Failure::bad_argument, fmt::format("the summary was made without AnalyzerOptions::{}", missing)};
+    return {Failure::bad_argument, format_text("the summary was made without AnalyzerOptions::{}", missing)};
   if (options.audit_target.value_or(0) >= releases().size())
     return {Failure::bad_argument, "the audit's target is not an index into releases()"};
   return {};
@@ -218,8 +217,8 @@ void compose_shards(Page& page, const Summary& summary, const RenderOptions& opt
   std::size_t number = 0;
   for (const Shard& shard : summary.shards) {
     page.section("shard");
-    page.title(fmt::format("Shard {} of {}: {}", ++number, summary.shards.size(),
-                           printable(fmt::format("{}", fmt::join(shard.captures, ", ")))));
+    page.title(
+        format_text("Shard {} of {}: {}", ++number, summary.shards.size(), printable(join_text(shard.captures, ", "))));
     compose_shard(page, summary, shard, options);
   }
   if (options.view != View::report || !has_network_details(summary)) return;
@@ -250,7 +249,7 @@ void compose_audit(Page& page, const Summary& summary, const audit::Audit& audit
     const CheckResult check = check_of(audit, summary);
     if (!check.doubt.empty()) {
       page.section("audit");
-      page.paragraph(fmt::format("The result is {}: {}.",
+      page.paragraph(format_text("The result is {}: {}.",
                                  worst(audit) == audit::Verdict::refused ? "incomplete" : "inconclusive", check.doubt),
                      0);
     }

@@ -142,8 +142,7 @@ void RowChoice::apply(txns::TxnsSeen& seen) const {
     return has_topic(held.partition, seen.topics) && held.until.time_ns >= options_.from_ns.value_or(INT64_MIN) &&
            held.since.time_ns <= options_.to_ns.value_or(INT64_MAX);
   };
-  keep_producers(
-      seen, [&](const txns::Producer& producer) { return has(producer, seen.topics); }, has_held);
+  keep_producers(seen, [&](const txns::Producer& producer) { return has(producer, seen.topics); }, has_held);
 }
 
 void RowChoice::apply(Summary& summary) const {

@@ -5,12 +5,11 @@
 #include <optional>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "analysis/pipeline/log_segment_files.h"
 #include "analysis/pipeline/reading.h"
 #include "analysis/pipeline/selection_values.h"
 #include "analysis/render/human.h"
+#include "base/support/format.h"
 #include "capture/file/damage.h"
 #include "capture/file/log_segment.h"
 #include "checks/lint/records/bad_batches.h"
@@ -39,7 +38,7 @@ class SegmentRecords : public RecordSink {
     if (!wanted() || !status_.ok() || listed_ > 0) return std::move(status_);
     diagnostics_.warning("", selected_files_ == 0 ? "No segments match --topic or --partition"
                              : records_ == 0
-                                 ? fmt::format("No records were found in {}", plural(selected_files_, "segment"))
+                                 ? format_text("No records were found in {}", plural(selected_files_, "segment"))
                                  : "No records match --from or --to. Records searched: " + human_count(records_));
     return {};
   }
@@ -48,7 +47,7 @@ class SegmentRecords : public RecordSink {
     time_ns_.reset();
     // The CRC does not cover the base offset.
     if (file_.last_offset && batch.base_offset <= *file_.last_offset)
-      warn(fmt::format("the offsets go back from {} to {} at byte {}", *file_.last_offset, batch.base_offset,
+      warn(format_text("the offsets go back from {} to {} at byte {}", *file_.last_offset, batch.base_offset,
                        file_.position));
     file_.last_offset = batch.base_offset;
     model::FateEvidence evidence{.source = model::FateEvidence::Source::segment};
@@ -87,10 +86,10 @@ class SegmentRecords : public RecordSink {
     const bool wrong_crc = model::has_wrong_crc(batch);
     if (!error && !wrong_crc) return;
     const std::string problem = !error ? "has a wrong CRC: its records may be damaged"
-                                       : fmt::format("{}could not be read to the end: {}",
+                                       : format_text("{}could not be read to the end: {}",
                                                      wrong_crc ? "has a wrong CRC and " : "", explain_error(error));
     const std::string way_past = lint::way_past(batch);
-    warn(fmt::format("the batch at byte {} (offset {}) {}{}{}", file_.position, batch.base_offset, problem,
+    warn(format_text("the batch at byte {} (offset {}) {}{}{}", file_.position, batch.base_offset, problem,
                      way_past.empty() ? "" : ".", way_past));
   }
 
@@ -148,7 +147,7 @@ class SegmentRecords : public RecordSink {
 
   void warn_of_skipped(const capture::LogPiece& piece) {
     using Kind = capture::LogPiece::Kind;
-    const std::string skipped = fmt::format("skipped {} at byte {}", plural(piece.size, "byte"), piece.position);
+    const std::string skipped = format_text("skipped {} at byte {}", plural(piece.size, "byte"), piece.position);
     warn(piece.kind == Kind::torn        ? "the last batch is incomplete (torn or truncated): " + skipped
          : piece.kind == Kind::too_large ? "a batch is larger than --max-batch: " + skipped
                                          : "the segment is damaged: " + skipped);
@@ -172,7 +171,7 @@ class SegmentRecords : public RecordSink {
     if (file_.problems > most_warnings)
       diagnostics_.warning(file_.name, plural(file_.problems - most_warnings, "more damaged place"));
     if (file_.without_time > 0)
-      diagnostics_.warning(file_.name, fmt::format("--from and --to left out {} without a timestamp",
+      diagnostics_.warning(file_.name, format_text("--from and --to left out {} without a timestamp",
                                                    plural(file_.without_time, "record")));
   }
 

@@ -5,15 +5,14 @@
 #include <type_traits>
 #include <utility>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "analysis/pipeline/selected_traffic.h"
 #include "analysis/render/guard.h"
 #include "analysis/render/human.h"
 #include "analysis/run/analyzers.h"
 #include "analysis/saved/change_recorder.h"
 #include "analysis/saved/recorder.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "base/support/url.h"
 
 namespace kparse::analysis {
@@ -28,8 +27,8 @@ std::map<std::string, std::string> settings_of(const PipelineOptions& options, c
   const auto list = [&](const char* name, auto values) {
     if constexpr (std::is_same_v<decltype(values), std::vector<std::string>>)
       for (std::string& value : values) value = url::without_credentials(value);
-    std::ranges::sort(values);
-    if (!values.empty()) settings[name] = fmt::format("{}", fmt::join(values, ","));
+    sort_rows(values);
+    if (!values.empty()) settings[name] = join_text(values, ",");
   };
   flag("--brief", !analyzers.incidents && !analyzers.timeline);
   flag("--details", analyzers.details);
@@ -57,7 +56,8 @@ std::map<std::string, std::string> settings_of(const PipelineOptions& options, c
   list("--ignore", analyzers.lint->ignore);
   list("--compacted", analyzers.lint->compacted);
   std::vector<std::string> thresholds;
-  for (const auto& [name, value] : analyzers.lint->set) thresholds.push_back(fmt::format("{}={}", name, value));
+  for (const auto& [name, value] : analyzers.lint->set)
+    thresholds.push_back(format_text("{}={}", name, decimal_text(value)));
   list("--set", thresholds);
   return settings;
 }

@@ -34,8 +34,7 @@ class BlockReader {
     using Read = void (*)(BlockReader&, Visit&);
     static constexpr auto readers = []<std::size_t... index>(std::index_sequence<index...>) {
       return std::array<Read, sizeof...(index)>{&read_as<std::variant_alternative_t<index, Event>, Visit>...};
-    }
-    (std::make_index_sequence<std::variant_size_v<Event>>());
+    }(std::make_index_sequence<std::variant_size_v<Event>>());
     lists_.clear();
     const std::uint64_t index = varint();
     if (require(index < readers.size())) readers[index](*this, visit);

@@ -5,7 +5,6 @@
 #include <type_traits>
 #include <utility>
 
-#include <fmt/format.h>
 #include <rapidjson/error/en.h>
 
 #include "analysis/findings/report_form.h"
@@ -14,6 +13,7 @@
 #include "analysis/render/text.h"
 #include "analysis/saved/consistent.h"
 #include "analysis/saved/stored.h"
+#include "base/support/format.h"
 #include "base/support/json_dom.h"
 #include "kparse/convert.h"
 
@@ -140,15 +140,15 @@ class Loader {
 
   /// `names` are the known members, as in "a, b, c".
   void note_unknown_member(const JsonValue& json, std::string_view names) {
-    const std::string known = fmt::format(", {},", names);
+    const std::string known = format_text(", {},", names);
     for (auto member = json.MemberBegin(); member != json.MemberEnd(); ++member) {
       const std::string_view name = string_of(&member->name);
-      if (known.find(fmt::format(", {},", name)) == std::string::npos)
+      if (known.find(format_text(", {},", name)) == std::string::npos)
         return note(printable(name.substr(0, 100)) + ", which is an unknown member");
     }
   }
 
-  void note(std::string_view name) { path_ = fmt::format(".{}{}", name, path_); }
+  void note(std::string_view name) { path_ = format_text(".{}{}", name, path_); }
 
   std::string path_;
   int summaries_ = 0;
@@ -167,24 +167,24 @@ Status Summary::deserialize(std::string_view text) noexcept {
     JsonDocument json;
     json.Parse<rapidjson::kParseIterativeFlag>(text.data(), text.size());
     if (json.HasParseError()) {
-      return {Failure::bad_summary, fmt::format("not a saved summary, or a truncated one: invalid JSON at byte {}: {}",
+      return {Failure::bad_summary, format_text("not a saved summary, or a truncated one: invalid JSON at byte {}: {}",
                                                 json.GetErrorOffset(), GetParseError_En(json.GetParseError()))};
     }
     // RapidJSON takes a null byte for the end of the text, and would ignore the rest.
     if (const std::size_t at = text.find('\0'); at != std::string_view::npos)
-      return {Failure::bad_summary, fmt::format("not a saved summary: invalid JSON at byte {}: a null byte", at)};
+      return {Failure::bad_summary, format_text("not a saved summary: invalid JSON at byte {}: a null byte", at)};
     const JsonValue* const version = member_of(json, "kparseSummary");
     if (version == nullptr || !version->IsInt() || version->GetInt() < 1)
       return {Failure::bad_summary, "not a saved summary: it has no version in \"kparseSummary\""};
     if (version->GetInt() > format_version) {
-      return {Failure::bad_summary, fmt::format("the summary has format version {}, and this kparse reads up to {}",
+      return {Failure::bad_summary, format_text("the summary has format version {}, and this kparse reads up to {}",
                                                 version->GetInt(), format_version)};
     }
     const JsonValue* const content = member_of(json, "summary");
     Summary loaded;
     Loader loader;
     if (content == nullptr || !loader.load(*content, loaded))
-      return {Failure::bad_summary, fmt::format("the summary is damaged at summary{}", loader.path())};
+      return {Failure::bad_summary, format_text("the summary is damaged at summary{}", loader.path())};
     if (member_of(json, "withoutRecordBytes") == nullptr) remove_unmarked_content(loaded);
     constexpr int version_of_0_7 = 13;
     if (version->GetInt() <= version_of_0_7) migrate_observations(loaded);

@@ -280,7 +280,7 @@ KPARSE_MEMBERS(model::GroupDescription, group, kind, protocol_type, protocol, co
 #undef KPARSE_MEMBERS
 
 template <class T>
-requires std::is_empty_v<T>
+  requires std::is_empty_v<T>
 struct Members<T> {
   static void apply(const T& /*event*/, const auto& /*function*/) {}
 };

@@ -3,8 +3,6 @@
 #include <iterator>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "analysis/common/merge_limits.h"
 #include "analysis/common/topic_names.h"
 #include "analysis/pipeline/not_seen.h"
@@ -14,6 +12,7 @@
 #include "analysis/saved/part_sets.h"
 #include "analysis/saved/replay.h"
 #include "analysis/saved/stored.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis {
 namespace {
@@ -112,13 +111,13 @@ Status join_shards(Summary& summary, const std::vector<parts::EventLog>& logs, c
   const char* const each = lists_each ? " Findings and details are listed for each summary." : "";
   if (!lacking.changes.empty()) {
     caveats.insert(caveats.begin(),
-                   fmt::format("{}, so events were not compared across summaries. Lag may be too low, rebalances and "
+                   format_text("{}, so events were not compared across summaries. Lag may be too low, rebalances and "
                                "leader changes may count more than once, and hot partitions and open transactions may "
                                "be missed or misjudged.{}",
                                lacking.changes, each));
   } else if (!lacking.events.empty()) {
     caveats.insert(caveats.begin(),
-                   fmt::format("{}, so only its offsets, groups, leaders and transactions were compared with those of "
+                   format_text("{}, so only its offsets, groups, leaders and transactions were compared with those of "
                                "other summaries.{}",
                                lacking.events, each));
   }

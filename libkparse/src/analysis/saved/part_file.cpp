@@ -6,12 +6,11 @@
 #include <charconv>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "analysis/render/guard.h"
 #include "analysis/saved/block_reader.h"
 #include "analysis/saved/block_writer.h"
 #include "analysis/saved/packing.h"
+#include "base/support/format.h"
 #include "kparse/analysis/parts.h"
 #include "kparse/crc.h"
 
@@ -73,7 +72,7 @@ bool read_header(std::string_view block, Part& part, std::uint64_t& event_blocks
   return header.ok() && header.at_end() && part.split.shard < part.split.shards;
 }
 
-Status damaged(std::string_view what) { return {Failure::bad_summary, fmt::format("the saved summary is {}", what)}; }
+Status damaged(std::string_view what) { return {Failure::bad_summary, format_text("the saved summary is {}", what)}; }
 
 /// Sets `position` to the byte after the first line.
 Status read_signature(std::string_view bytes, std::size_t& position) {
@@ -85,7 +84,7 @@ Status read_signature(std::string_view bytes, std::size_t& position) {
   const auto [end, error] = std::from_chars(bytes.data() + signature.size(), last, version);
   if (error == std::errc() && version > Part::format_version) {
     return {Failure::bad_summary,
-            fmt::format("the saved summary has format version {}, and this kparse reads up to {}: use a newer kparse",
+            format_text("the saved summary has format version {}, and this kparse reads up to {}: use a newer kparse",
                         version, Part::format_version)};
   }
   if (end == last) return damaged("truncated in its first line");
@@ -98,10 +97,10 @@ Status read_signature(std::string_view bytes, std::size_t& position) {
 Status read_section(std::string_view bytes, std::size_t& position, std::string_view& packed) {
   const std::string_view rest = bytes.substr(position);
   if (rest.size() < section_head || load_be<std::uint64_t>(bytes_of(rest).data()) > rest.size() - section_head)
-    return damaged(fmt::format("truncated or damaged: the section at byte {} goes beyond its end", position));
+    return damaged(format_text("truncated or damaged: the section at byte {} goes beyond its end", position));
   packed = rest.substr(section_head, load_be<std::uint64_t>(bytes_of(rest).data()));
   if (crc32c(bytes_of(packed)) != load_be<std::uint32_t>(bytes_of(rest).data() + 8))
-    return damaged(fmt::format("damaged: the section at byte {} has a wrong checksum", position));
+    return damaged(format_text("damaged: the section at byte {} has a wrong checksum", position));
   position += section_head + packed.size();
   return {};
 }
@@ -122,7 +121,7 @@ Status read_part(std::string_view bytes, Part& part) {
   }
   if (position == bytes.size()) return {};
   return damaged(starts_part(bytes.substr(position)) ? "followed by another one; give each its own file"
-                                                     : fmt::format("damaged: it should end at byte {}", position));
+                                                     : format_text("damaged: it should end at byte {}", position));
 }
 
 }  // namespace
@@ -134,7 +133,7 @@ Status save_part(const Part& part, Output& out) noexcept {
     StringOutput summary;
     Status status = part.summary.serialize(summary);
     if (!status.ok()) return status;
-    out.write(fmt::format("{}{}\n", signature, Part::format_version));
+    out.write(format_text("{}{}\n", signature, Part::format_version));
     write_section(out, parts::pack(header_of(part)));
     write_section(out, parts::pack(summary.text()));
     for (const std::string& block : part.events) write_section(out, block);

@@ -7,12 +7,10 @@
 #include <string>
 #include <tuple>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "analysis/render/human.h"
-#include "analysis/render/sort_rows.h"
 #include "analysis/render/text.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis::parts {
 namespace {
@@ -38,7 +36,7 @@ std::set<std::string> all_hosts(const Split& split) {
 }
 
 Status conflict(const Part& a, const Part& b, std::string_view why) {
-  return {Failure::bad_argument, fmt::format("{} and {} cannot be merged: {}", a.name, b.name, why)};
+  return {Failure::bad_argument, format_text("{} and {} cannot be merged: {}", a.name, b.name, why)};
 }
 
 Status check_settings(const Part& a, const Part& b) {
@@ -46,9 +44,9 @@ Status check_settings(const Part& a, const Part& b) {
     for (const auto& [name, value] : one->settings) {
       const auto theirs = other->settings.find(name);
       if (theirs == other->settings.end())
-        return conflict(a, b, fmt::format("only {} was made with {}", one->name, name));
+        return conflict(a, b, format_text("only {} was made with {}", one->name, name));
       if (theirs->second != value)
-        return conflict(a, b, fmt::format("they were made with {0} {1} and {0} {2}", name, value, theirs->second));
+        return conflict(a, b, format_text("they were made with {0} {1} and {0} {2}", name, value, theirs->second));
     }
   }
   if (all_hosts(a.split) != all_hosts(b.split)) return conflict(a, b, "they were made with different --captured-hosts");
@@ -61,7 +59,7 @@ Status check_set(PartSet& set) {
     const Part &a = *set[i - 1], &b = *set[i];
     if (a.split.shards != b.split.shards)
       return conflict(
-          a, b, fmt::format("they split the same captures into {} and {} shards", a.split.shards, b.split.shards));
+          a, b, format_text("they split the same captures into {} and {} shards", a.split.shards, b.split.shards));
     if (a.split.shard == b.split.shard) return conflict(a, b, "they have the same connections of the same captures");
   }
   return {};
@@ -79,15 +77,15 @@ void find_missing_shards(const PartSet& set, MergeFacts& facts) {
     if (next != set.end() && (*next)->split.shard == shard) {
       ++next;
     } else {
-      shown.push_back(fmt::format("{}/{}", shard, first.split.shards));
+      shown.push_back(format_text("{}/{}", shard, first.split.shards));
     }
   }
   const auto& inputs = first.summary.run.inputs;
   facts.missing.push_back(
       {"missingShards", missing,
-       fmt::format("the connections of shard{} {}{}{}: no saved summary was given", missing == 1 ? "" : "s",
-                   fmt::join(shown, ", "),
-                   missing > shown.size() ? fmt::format(" and {} more", missing - shown.size()) : "",
+       format_text("the connections of shard{} {}{}{}: no saved summary was given", missing == 1 ? "" : "s",
+                   join_text(shown, ", "),
+                   missing > shown.size() ? format_text(" and {} more", missing - shown.size()) : "",
                    inputs.empty() ? "" : " of " + printable(inputs.front().name))});
 }
 
@@ -98,7 +96,7 @@ void find_missing_hosts(const std::vector<PartSet>& sets, MergeFacts& facts) {
   if (hosts.empty()) return;
   facts.missing.push_back(
       {"missingHosts", hosts.size(),
-       printable(fmt::format("the connections of {}: no saved summary was given", fmt::join(hosts, ", ")))});
+       printable(format_text("the connections of {}: no saved summary was given", join_text(hosts, ", ")))});
 }
 
 /// A server that has connections in the captures of two sets. `owned`: they are from different hosts, so that each
@@ -135,7 +133,7 @@ Status check_hosts(const std::vector<PartSet>& sets) {
       const Part& owner = *owners.try_emplace(address, &part).first->second;
       if (!address.starts_with("127.") && address != "::1" &&
           as_set(owner.split.captured_on) != as_set(part.split.captured_on))
-        return conflict(owner, part, fmt::format("their different lists in --captured-on both have {}", address));
+        return conflict(owner, part, format_text("their different lists in --captured-on both have {}", address));
     }
   }
   return {};
@@ -171,7 +169,7 @@ Status sort_into_sets(std::vector<Part>& parts, std::vector<PartSet>& sets) {
         // Two hosts that talk only to each other have captures that look alike.
         if (other != &part && as_set(other->split.captured_on) == as_set(part.split.captured_on))
           return conflict(*other, part,
-                          fmt::format("both have {}. Shards must be made from the same captures in the same order",
+                          format_text("both have {}. Shards must be made from the same captures in the same order",
                                       part.summary.run.inputs[i].name));
       }
       readers[files[i]].push_back(&part);
@@ -192,20 +190,20 @@ MergeFacts judge_sets(const std::vector<PartSet>& sets) {
   if (sets.size() == 1) return facts;
   if (const std::string server = shared_server(sets, true);
       !server.empty() && sets.front().front()->summary.observations) {
-    facts.caveats.push_back(fmt::format(
+    facts.caveats.push_back(format_text(
         "The clients of {} are in several summaries, and each judged the broker by its own share. An incident of a "
         "slow broker or of slow replication may have been added or missed. A capture on the broker avoids that.",
         printable(server)));
   }
   if (const std::string server = shared_server(sets, false); !server.empty()) {
-    facts.caveats.push_back(fmt::format(
+    facts.caveats.push_back(format_text(
         "Connections to {} are in summaries of different captures. A connection that is in two of them counts twice, "
         "and a message that continues in another is lost. Save the files of one host together, with --captured-on and "
         "--captured-hosts if there are several hosts.",
         printable(server)));
   }
   if (const std::string server = server_of_others(sets); !server.empty()) {
-    facts.caveats.push_back(fmt::format(
+    facts.caveats.push_back(format_text(
         "Two captures have connections to {} with neither end on their own host, which may count twice. Save such "
         "captures together, as those of one host.",
         printable(server)));
@@ -256,21 +254,21 @@ void judge_shared_traffic(const SharedTraffic& traffic, MergeFacts& facts) {
   for (const auto& [client, balance] : clients) {
     if (balance.kept < balance.left - balance.left / tolerance) {
       lacking += balance.left - balance.kept;
-      lacking_example = printable(fmt::format("{} to {}", client, balance.most_lacking.second));
+      lacking_example = printable(format_text("{} to {}", client, balance.most_lacking.second));
     } else if (balance.kept > balance.left && balance.most_in_excess.first / 2 < balance.kept - balance.left &&
                balance.most_in_excess.first > 0) {
-      excess_example = printable(fmt::format("{} to {}", client, balance.most_in_excess.second));
+      excess_example = printable(format_text("{} to {}", client, balance.most_in_excess.second));
     }
   }
   if (lacking > 0) {
     facts.missing.push_back(
         {"otherHost", lacking,
-         fmt::format("{} of connections, such as from {}, that were left to another host's capture, which lacks them",
+         format_text("{} of connections, such as from {}, that were left to another host's capture, which lacks them",
                      human_bytes(lacking), lacking_example)});
   }
   if (excess_example.empty()) return;
   facts.caveats.push_back(
-      fmt::format("The client's run did not leave the connections from {} to the server's run. If it has them under "
+      format_text("The client's run did not leave the connections from {} to the server's run. If it has them under "
                   "another address "
                   "(NAT), they count twice: list that address among those of the server's host.",
                   excess_example));

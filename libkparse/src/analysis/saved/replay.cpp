@@ -6,8 +6,6 @@
 #include <optional>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "analysis/common/topic_clusters.h"
 #include "analysis/common/topic_names.h"
 #include "analysis/details/detail_observer.h"
@@ -20,6 +18,7 @@
 #include "analysis/timeline/buckets.h"
 #include "analysis/timeline/partition_tracker.h"
 #include "analysis/transactions/txn_observer.h"
+#include "base/support/format.h"
 #include "model/cluster/brokers.h"
 #include "model/cluster/topic_inference.h"
 
@@ -189,7 +188,7 @@ Status replay(const std::vector<EventLog>& logs, const TopicNames& given, Summar
     }
     if (summary.observations) a.replace_signals(*summary.observations);
     if (a.traffic.sample_ns > 0) {
-      summary.run.merged.caveats.push_back(fmt::format(
+      summary.run.merged.caveats.push_back(format_text(
           "Offsets were saved as samples, up to {} s apart. A peak of lag between two of them is missed, and so "
           "may be a hot partition that lasted only a few of them. A --max-events above 64M keeps more.",
           a.traffic.sample_ns / Sampled::least_ns));

@@ -297,13 +297,9 @@ void each_member(T& value, Visit&& visit) {
 }
 
 template <class T>
-concept HasMembers = requires {
-  Stored<T>::member_names;
-};
+concept HasMembers = requires { Stored<T>::member_names; };
 template <class T>
-concept HasForm = requires {
-  typename Stored<T>::Form;
-};
+concept HasForm = requires { typename Stored<T>::Form; };
 
 /// For structs that have only counts and flags, and maps of them.
 template <class T>

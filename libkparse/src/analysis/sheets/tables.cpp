@@ -3,13 +3,12 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "analysis/common/blind_spot.h"
 #include "analysis/common/check_result.h"
 #include "analysis/common/inferred_names.h"
 #include "analysis/sheets/columns.h"
 #include "analysis/sheets/rows.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis::sheets {
 namespace {
@@ -46,7 +45,7 @@ std::vector<std::string> limit_warnings(const FieldTree& json) {
   const bool report = json.has("seen");
   std::vector<std::string> warnings;
   for (const FieldTree& limit : (report ? json["seen"] : json)["limits"].items)
-    warnings.push_back(fmt::format("not seen: {} beyond the limit", limit[report ? "name" : "table"].text()));
+    warnings.push_back(format_text("not seen: {} beyond the limit", limit[report ? "name" : "table"].text()));
   return warnings;
 }
 

@@ -6,8 +6,8 @@
 #include <tuple>
 #include <utility>
 
-#include "analysis/render/sort_rows.h"
 #include "base/support/saturate.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis::timeline {
 namespace {
@@ -59,7 +59,7 @@ void add_groups(Timeline& to, const Timeline& from, std::size_t limit) {
   std::vector<std::pair<std::int64_t, std::string>> peaks;
   peaks.reserve(to.groups.size());
   for (const auto& [name, lag] : to.groups) peaks.emplace_back(lag.peak, name);
-  std::ranges::sort(peaks, std::greater());
+  sort_rows(peaks, std::greater());
   for (std::size_t i = limit; i < peaks.size(); ++i) to.groups.erase(peaks[i].second);
   merge_limits(to.limits, {{"groups of the timeline", limit, peaks.size() - limit}});
 }

@@ -37,7 +37,7 @@ template <class Labels>
 void describe_row(Fields& f, const View& view, const Row& row, const Labels& labels) {
   struct Counter {
     std::string_view name, unit;
-    std::uint64_t Counts::*member;
+    std::uint64_t Counts::* member;
   };
   static constexpr Counter counters[] = {{"requests", "requests", &Counts::requests},
                                          {"responses", "responses", &Counts::responses},
@@ -172,8 +172,7 @@ void describe_all_series(Fields& f, const View& view) {
     describe_row(f, view, entry.second, [&] { f.text("api", name_or_key(entry.first), entry.first != -1); });
   describe_topic_series(f, view);
   for (const GroupRow& group : view.groups)
-    describe_series(
-        f, "lag", "records", [&] { f.text("group", group.name); }, view.lag(*group.lag));
+    describe_series(f, "lag", "records", [&] { f.text("group", group.name); }, view.lag(*group.lag));
   for (std::size_t i = 0; i < t.heat_map.size(); ++i) {
     const bool bounded = i < Timeline::latency_bounds.size();
     describe_series(

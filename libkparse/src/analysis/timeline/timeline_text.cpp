@@ -2,14 +2,13 @@
 // The report's tables that come from the timeline.
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "analysis/common/most_important.h"
-#include "analysis/render/sort_rows.h"
 #include "analysis/render/sparkline.h"
 #include "analysis/report/text_parts.h"
 #include "analysis/timeline/buckets.h"
 #include "analysis/timeline/timeline_view.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis::timeline {
 namespace {
@@ -59,7 +58,7 @@ void compose_brokers(Page& page, const View& view) {
   for (const std::size_t i : most_important(rows, most, [](const BrokerRow* b) { return b->row->latency.max(); })) {
     const BrokerRow* const b = rows[i];
     const Histogram& h = b->row->latency;
-    table.row({b->id ? fmt::format("{} ({}{})", b->name(), printable(b->address), b->inferred ? ", inferred" : "")
+    table.row({b->id ? format_text("{} ({}{})", b->name(), printable(b->address), b->inferred ? ", inferred" : "")
                      : printable(b->name()),
                brief_percentile(h, 50), brief_percentile(h, 99), brief_percentile(h, 100),
                spark(view.max_latency_ms(*b->row), top), spark(view.counts(*b->row, &Counts::responses))});

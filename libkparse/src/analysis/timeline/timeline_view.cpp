@@ -5,17 +5,16 @@
 #include <map>
 #include <tuple>
 
-#include <fmt/format.h>
-
 #include "analysis/common/topic_index.h"
-#include "analysis/render/sort_rows.h"
 #include "analysis/timeline/buckets.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis::timeline {
 
 std::string BrokerRow::name() const {
   if (address.empty()) return "(others)";
-  return id ? fmt::format("{} {}", controller ? "controller" : "broker", *id) : address;
+  return id ? format_text("{} {}", controller ? "controller" : "broker", *id) : address;
 }
 
 View::View(const Summary& of, const report::Report& names) : summary(of), report(names), timeline(of.timeline.value()) {
@@ -71,7 +70,7 @@ void View::add_nodes() {
     if (!report.nodes.listeners.contains(other.address)) nodes.push_back(other);
 }
 
-Values View::counts(const Row& row, std::uint64_t Counts::*member) const {
+Values View::counts(const Row& row, std::uint64_t Counts::* member) const {
   return values(row.buckets, [member](const Counts& c) { return std::optional(static_cast<double>(c.*member)); });
 }
 
@@ -106,7 +105,7 @@ Values View::lag(const GroupLag& group) const {
 }
 
 std::string View::partition_name(const PartitionLag& lag) const {
-  return fmt::format("{}-{}", label_of(lag.topic, summary.topic_names).shown(), lag.partition);
+  return format_text("{}-{}", label_of(lag.topic, summary.topic_names).shown(), lag.partition);
 }
 
 std::string_view name_of(Role role) noexcept {

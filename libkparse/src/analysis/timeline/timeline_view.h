@@ -66,7 +66,7 @@ struct View {
     for (const Bucket& bucket : buckets.values) all.at(index++) = value(bucket);
     return all;
   }
-  [[nodiscard]] Values counts(const Row& row, std::uint64_t Counts::*member) const;
+  [[nodiscard]] Values counts(const Row& row, std::uint64_t Counts::* member) const;
   [[nodiscard]] Values counts(const Buckets<Sample>& buckets) const;
   [[nodiscard]] Values max_latency_ms(const Row& row) const;
   /// The highest latency, or the age of the oldest waiting request if that is more. `row` must be a broker's.

@@ -121,9 +121,8 @@ void DelayJoin::join_fetched(TopicNumber topic, Partition& p, const Entry& fetch
   const auto [received, added] = p.received.try_emplace(actor);
   if (added) ++offset_sets_;
   Delay& row = rows_[{topic, actor}];
-  received->second.add(fetched.from, fetched.to, [&](std::int64_t from, std::int64_t to) {
-    measure(p, fetched, {from, to}, row);
-  });
+  received->second.add(fetched.from, fetched.to,
+                       [&](std::int64_t from, std::int64_t to) { measure(p, fetched, {from, to}, row); });
 }
 
 void DelayJoin::join(const TopicLabels& topics, std::span<const std::uint32_t> actors, std::size_t keep) {

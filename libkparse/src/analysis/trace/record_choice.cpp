@@ -5,6 +5,7 @@
 #include <map>
 
 #include "analysis/trace/ways.h"
+#include "base/support/sort_rows.h"
 #include "protocol/dump/record_match.h"
 
 namespace kparse::analysis::trace {
@@ -38,7 +39,7 @@ std::vector<Row> parts_within(const std::vector<Row>& rows, const Offsets& offse
     for (; range != found->second.end() && range->first <= whole.last; ++range)
       set_range(parts.emplace_back(row), {std::max(whole.first, range->first), std::min(whole.last, range->last)});
   }
-  std::ranges::stable_sort(parts, [&names](const Row& a, const Row& b) {
+  sort_rows(parts, [&names](const Row& a, const Row& b) {
     return a.partition == b.partition ? range_of(a).first < range_of(b).first : names.before(a.partition, b.partition);
   });
   return parts;

@@ -3,14 +3,13 @@
 #include <functional>
 #include <limits>
 
-#include <fmt/format.h>
-
 #include "analysis/common/most_important.h"
 #include "analysis/common/phrases.h"
 #include "analysis/render/human.h"
 #include "analysis/trace/ways.h"
 #include "analysis/trace/trace_out.h"
-#include "analysis/render/sort_rows.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis::trace {
 namespace {
@@ -19,7 +18,7 @@ constexpr std::size_t ranked_rows_shown = 20, records_shown_of_mark = 10;
 
 std::string name(const Actor& a) {
   std::string text = a.who.client_id_null ? "(no client id)" : printable(a.who.client_id);
-  return a.who.address.empty() ? text : fmt::format("{} at {}", text, printable(a.who.address));
+  return a.who.address.empty() ? text : format_text("{} at {}", text, printable(a.who.address));
 }
 
 std::string duration(const Histogram& h, unsigned percent) {
@@ -29,7 +28,7 @@ std::string duration(const Histogram& h, unsigned percent) {
 }
 
 void print_cut(Page& page, std::size_t more, std::string_view how_to_see) {
-  if (more > 0) page.line(2, Style::dim, fmt::format("… {} more ({})", human_count(more), how_to_see));
+  if (more > 0) page.line(2, Style::dim, format_text("… {} more ({})", human_count(more), how_to_see));
 }
 
 constexpr std::string_view how_to_see_rows = "--topic selects; --list --limit 0 shows every row";
@@ -108,7 +107,7 @@ void print_record(Page& page, const TraceSeen& seen, const Way& w, std::size_t i
 
 void print_end_of_list(Page& page, const TraceSeen& seen, bool any_listed, std::uint64_t left_out) {
   if (left_out > 0) {
-    page.line(0, Style::dim, fmt::format("… {} more records (raise --limit)", human_count(left_out)));
+    page.line(0, Style::dim, format_text("… {} more records (raise --limit)", human_count(left_out)));
   } else if (!any_listed) {
     page.line(0, "No matching record {}.", seen.failed + seen.without_offset > 0 ? "has an offset" : "was found");
   }
@@ -148,7 +147,7 @@ std::vector<MarkedRecords> ranked_marks(const TraceSeen& seen, Selection show) {
 }
 
 void print_mark_overview(Page& page, const TraceSeen& seen, const std::vector<MarkedRecords>& marks, std::size_t total) {
-  page.heading(styled(Style::bold, fmt::format("{} keys or trace ids, longest delay first", human_count(total))));
+  page.heading(styled(Style::bold, format_text("{} keys or trace ids, longest delay first", human_count(total))));
   Table table({{"key or trace id", Align::left, 60},
                {"records", Align::right},
                {"fetched", Align::right},

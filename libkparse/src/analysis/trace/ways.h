@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "analysis/common/people.h"
-#include "analysis/render/sort_rows.h"
 #include "analysis/trace/origin.h"
 #include "base/support/saturate.h"
+#include "base/support/sort_rows.h"
 #include "kparse/analysis/trace.h"
 
 namespace kparse::analysis::trace {

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "analysis/transactions/txn_out.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis::txns {
 namespace {
@@ -45,7 +46,7 @@ struct TxnFields {
     std::vector<PartitionKey> keys;
     keys.reserve(t.partitions.size());
     for (const auto& [key, partition] : t.partitions) keys.push_back(key);
-    std::ranges::sort(keys, [this](const PartitionKey& a, const PartitionKey& b) { return seen.topics.before(a, b); });
+    sort_rows(keys, [this](const PartitionKey& a, const PartitionKey& b) { return seen.topics.before(a, b); });
     f.rows("partitions", keys, [&](const PartitionKey& key) { describe(key, t.partitions.at(key)); });
     f.rows("offsets", t.offsets, [&](const TxnOffset& o) {
       f.text("group", o.group);

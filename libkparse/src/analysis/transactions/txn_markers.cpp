@@ -5,8 +5,8 @@
 #include <tuple>
 
 #include "analysis/transactions/txn_observer.h"
+#include "base/support/sort_rows.h"
 #include "kparse/analysis/summary.h"
-#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::txns {
 

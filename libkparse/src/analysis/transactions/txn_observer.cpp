@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "base/support/saturate.h"
+#include "base/support/sort_rows.h"
 #include "base/wire/batch_header.h"
 
 namespace kparse::analysis::txns {
@@ -82,7 +83,7 @@ void TxnObserver::answered() {
 // Afterwards, the last gap that begins before some time also reaches furthest.
 void TxnObserver::sort_gaps() {
   for (auto& [conversation, lost] : gaps_) {
-    std::ranges::sort(lost, {}, &Lost::from);
+    sort_rows(lost, {}, &Lost::from);
     for (std::size_t i = 1; i < lost.size(); ++i) lost[i].to = std::max(lost[i].to, lost[i - 1].to);
   }
 }

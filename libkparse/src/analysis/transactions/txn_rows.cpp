@@ -2,8 +2,8 @@
 // TxnObserver: gathers what a producer did in one row for each transaction that the model has numbered.
 #include <algorithm>
 
-#include "analysis/render/sort_rows.h"
 #include "analysis/transactions/txn_observer.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis::txns {
 namespace {

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "analysis/common/most_important.h"
 #include "analysis/common/phrases.h"
 #include "analysis/render/human.h"
 #include "analysis/transactions/txn_out.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis::txns {
 namespace {
@@ -41,14 +40,14 @@ std::string_view api_of(const Fault& f) {
 std::string faults_text(const std::vector<Fault>& faults) {
   std::string text;
   for (const Fault& f : faults)
-    text += fmt::format("{}{}: {}{}", text.empty() ? "" : "; ", api_of(f), error_text(f.error),
-                        f.count > 1 ? fmt::format(" ({} times)", human_count(f.count)) : "");
+    text += format_text("{}{}: {}{}", text.empty() ? "" : "; ", api_of(f), error_text(f.error),
+                        f.count > 1 ? format_text(" ({} times)", human_count(f.count)) : "");
   return text;
 }
 
 std::string name(const Producer& p) {
-  return p.transactional_id.empty() ? fmt::format("producer {}", p.id)
-                                    : fmt::format("{} (producer {})", printable(p.transactional_id), p.id);
+  return p.transactional_id.empty() ? format_text("producer {}", p.id)
+                                    : format_text("{} (producer {})", printable(p.transactional_id), p.id);
 }
 
 struct Printer {
@@ -59,15 +58,15 @@ struct Printer {
   void more(std::size_t shown, std::size_t of) const {
     if (shown >= of) return;
     const char* const capped = beyond_budget(seen.limits).empty() ? "" : "at least ";
-    page.line(4, Style::dim, fmt::format("… {}{} more (see --all)", capped, human_count(of - shown)));
+    page.line(4, Style::dim, format_text("… {}{} more (see --all)", capped, human_count(of - shown)));
   }
 
   void producer(const Producer& p) const {
     std::string head = styled(Style::bold, name(p));
     std::string epochs;
     if (!p.epochs.empty()) {
-      epochs = fmt::format("epoch {}", *p.epochs.begin());
-      if (p.epochs.size() > 1) epochs = fmt::format("epochs {} to {}", *p.epochs.begin(), *p.epochs.rbegin());
+      epochs = format_text("epoch {}", *p.epochs.begin());
+      if (p.epochs.size() > 1) epochs = format_text("epochs {} to {}", *p.epochs.begin(), *p.epochs.rbegin());
     }
     page.section("producer");
     page.heading(head + "  " + epochs);
@@ -77,16 +76,16 @@ struct Printer {
                 who.software.empty() ? "" : ", " + printable(who.software + " " + who.software_version));
     if (!p.requests_seen)
       page.line(2, Style::dim, "Its requests are not in the capture, only its transaction markers in Fetch responses.");
-    std::string line = fmt::format("{} in {}", plural(p.records, "record"), plural(p.batches, "batch", "batches"));
+    std::string line = format_text("{} in {}", plural(p.records, "record"), plural(p.batches, "batch", "batches"));
     if (p.committed + p.aborted + p.others > 0)
-      line += fmt::format("; transactions: {} committed, {} aborted", human_count(p.committed), human_count(p.aborted));
-    if (p.others > 0) line += fmt::format(", {} fenced or unknown", human_count(p.others));
-    if (p.repeated > 0) line += fmt::format(", {} resent", plural(p.repeated, "batch", "batches"));
-    if (p.gaps > 0) line += fmt::format(", {}", plural(p.gaps, "sequence gap"));
-    if (p.old_epochs > 0) line += fmt::format(", {} with a stale epoch", plural(p.old_epochs, "batch", "batches"));
+      line += format_text("; transactions: {} committed, {} aborted", human_count(p.committed), human_count(p.aborted));
+    if (p.others > 0) line += format_text(", {} fenced or unknown", human_count(p.others));
+    if (p.repeated > 0) line += format_text(", {} resent", plural(p.repeated, "batch", "batches"));
+    if (p.gaps > 0) line += format_text(", {}", plural(p.gaps, "sequence gap"));
+    if (p.old_epochs > 0) line += format_text(", {} with a stale epoch", plural(p.old_epochs, "batch", "batches"));
     if (p.own_adds) line += "; the client adds its partitions (AddPartitionsToTxn)";
     if (p.implied_adds && !p.own_adds) line += "; the broker adds its partitions (KIP-890)";
-    if (p.timeout_ms >= 0) line += fmt::format(", timeout {}", human_duration(std::int64_t{p.timeout_ms} * 1'000'000));
+    if (p.timeout_ms >= 0) line += format_text(", timeout {}", human_duration(std::int64_t{p.timeout_ms} * 1'000'000));
     page.line(2, "{}", line);
     if (!p.faults.empty()) page.line(2, Style::red, "Errors outside transactions: " + faults_text(p.faults));
     if (!p.markers.empty()) page.line(2, "{} could not be matched to a transaction", plural(p.markers.size(), "commit or abort marker"));
@@ -119,10 +118,10 @@ struct Printer {
                               : "–";
       if (t.outcome == Outcome::open && t.begin_known)
         after =
-            fmt::format("{} so far", human_interval(std::max<std::int64_t>(0, seen.last.time_ns - t.begin.time_ns)));
+            format_text("{} so far", human_interval(std::max<std::int64_t>(0, seen.last.time_ns - t.begin.time_ns)));
       table.row(
           {t.begin_known ? human_time(t.begin.time_ns).substr(11) : "–",
-           t.begin_known ? fmt::format("{}", t.begin_first.packet) : "", t.epoch < 0 ? "" : fmt::format("{}", t.epoch),
+           t.begin_known ? format_text("{}", t.begin_first.packet) : "", t.epoch < 0 ? "" : format_text("{}", t.epoch),
            styled(style(t.outcome), name_of(t.outcome)) + (t.by_marker ? " (marker)" : ""), after, human_count(records),
            keys.empty() ? "–" : partitions_text(keys, seen.topics, 4), groups, faults_text(t.faults)});
     }
@@ -146,8 +145,8 @@ struct Printer {
       const Held& h = seen.held[i];
       const Holder by = holder_of(h, seen);
       table.row(
-          {printable(seen.topics.label(h.partition.topic).shown()), fmt::format("{}", h.partition.partition),
-           fmt::format("{}", h.offset), human_time(h.since.time_ns).substr(11),
+          {printable(seen.topics.label(h.partition.topic).shown()), format_text("{}", h.partition.partition),
+           format_text("{}", h.offset), human_time(h.since.time_ns).substr(11),
            human_interval(std::max<std::int64_t>(0, h.until.time_ns - h.since.time_ns)) + (h.at_end ? " so far" : ""),
            human_count(static_cast<std::uint64_t>(h.most)),
            by.producer < 0 ? "unknown" : name(seen.producers[static_cast<std::size_t>(by.producer)])});
@@ -164,7 +163,7 @@ struct Printer {
         if (first) page.title("Open at the end of the capture");
         first = false;
         page.line(2, "{}, epoch {}{}", name(p), t.epoch,
-                  t.begin_known ? fmt::format(", since {}", human_time(t.begin.time_ns)) : "");
+                  t.begin_known ? format_text(", since {}", human_time(t.begin.time_ns)) : "");
       }
   }
 };

@@ -6,6 +6,7 @@
 #include <set>
 #include <tuple>
 
+#include "base/support/sort_rows.h"
 #include "checks/diagnose/integer_search.h"
 #include "checks/diagnose/variants.h"
 
@@ -246,7 +247,7 @@ auto rank_of(const Fit& fit) noexcept {
 
 /// Drops the fits whose correction fails, and sorts the others by rank.
 void keep_verified(Subject& subject, std::vector<Fit>& fits, std::uint64_t& steps) {
-  std::ranges::stable_sort(fits, {}, rank_of);
+  sort_rows(fits, {}, rank_of);
   // What was found before the steps ran out must still be verified.
   std::uint64_t own_steps = 2 * Diagnoser::steps_of_message;
   std::vector<Fit> verified;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/support/ascii.h"
+#include "base/support/sort_rows.h"
 #include "checks/diagnose/probe.h"
 #include "checks/diagnose/wording.h"
 
@@ -318,7 +319,7 @@ class Comparer {
   FramingComparison summary() {
     // At the same offset, the header comes first, and it was described last.
     std::ranges::reverse(differences_);
-    std::ranges::stable_sort(differences_, {}, &ContainerMistake::offset);
+    sort_rows(differences_, {}, &ContainerMistake::offset);
     result_.differences = differences_.size();
     if (differences_.empty()) return std::move(result_);
     ContainerMistake& all = result_.mistake = differences_.front();

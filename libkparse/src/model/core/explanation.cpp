@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/support/sort_rows.h"
 #include "kparse/api_key.h"
 #include "model/error_code.h"
 
@@ -318,7 +319,7 @@ void keep_same_time(Sample& s, Fact timer) {
   if (s.empty()) return;
   std::vector<double> times;
   for (const Failure& f : s) times.push_back(static_cast<double>(f[timer]));
-  std::ranges::sort(times);
+  sort_rows(times);
   const double median = times[times.size() / 2];
   std::erase_if(s, [&](const Failure& f) {
     return std::abs(static_cast<double>(f[timer]) - median) > jitter_ms + jitter_share * median;
@@ -340,7 +341,7 @@ std::string sentence(std::string clause, std::size_t fitting, std::size_t examin
 }  // namespace explanations
 
 Explanation explain(std::vector<Failure> failures, std::uint64_t total) {
-  std::sort(failures.begin(), failures.end());
+  sort_rows(failures);
   total = std::max<std::uint64_t>(total, failures.size());
   for (const explanations::Pattern& pattern : explanations::patterns) {
     std::vector<Failure> fitting;

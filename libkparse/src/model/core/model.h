@@ -37,6 +37,8 @@ class Part : public Observer {
 struct Subscription {
   void* listener;
   void (*call)(void* listener, const void* record);
+
+  void add_to(std::vector<Subscription>& list) const;
 };
 
 /// The record that a listener's member function takes.
@@ -51,9 +53,10 @@ class Channel {
  public:
   template <auto function, class Listener>
   void connect(Listener* listener) {
-    listeners_.push_back({listener, [](void* object, const void* record) {
-                            (static_cast<Listener*>(object)->*function)(*static_cast<const Record*>(record));
-                          }});
+    const auto call = [](void* object, const void* record) {
+      (static_cast<Listener*>(object)->*function)(*static_cast<const Record*>(record));
+    };
+    Subscription{listener, call}.add_to(listeners_);
   }
 
  protected:
@@ -80,23 +83,21 @@ class Model {
     const Quota* quota;
   };
 
-  explicit Model(const Cluster& cluster, const Budget& budget = {}) noexcept : cluster_(cluster), budget_(budget) {}
+  explicit Model(const Cluster& cluster, const Budget& budget = {}) noexcept;
   Model(const Model&) = delete;
   Model& operator=(const Model&) = delete;
-  ~Model() {
-    while (!parts_.empty()) parts_.pop_back();  // Later parts refer to earlier ones.
-  }
+  ~Model();
 
   /// Builds the part if there is none yet.
   template <class P>
   P& part() {
     static_assert(std::is_final_v<P>);
     if (Part* const found = find_part(typeid(P))) return static_cast<P&>(*found);
-    auto built = std::make_unique<P>(*this);
-    P& added = *built;
-    parts_.push_back(std::move(built));
-    events_.add(added, Stage::update);
-    return added;
+    // std::make_unique<P> would compile P's destructor, with all its containers, in every unit that asks for it.
+    P* const added = new P(*this);
+    keep(std::unique_ptr<Part>(added));
+    events_.add(*added, Stage::update);
+    return *added;
   }
 
   /// Calls each of these member functions with the records that it takes, after their part has been updated.
@@ -111,30 +112,18 @@ class Model {
   [[nodiscard]] const Budget& budget() const noexcept { return budget_; }
 
   /// For parts. `name` says what the table holds, and both arguments must live as long as the model.
-  void add_limit(std::string_view name, const Quota& quota) { limits_.push_back({name, &quota}); }
+  void add_limit(std::string_view name, const Quota& quota);
   [[nodiscard]] const std::vector<Limit>& limits() const noexcept { return limits_; }
 
   /// For live traffic, between two packets. See Part::expire().
-  void expire(std::int64_t before_ns) {
-    const std::size_t had = free_rows();
-    for (std::size_t n = parts_.size(); n > 0; --n) parts_[n - 1]->expire(before_ns);
-    expiry_.dropped += std::max(free_rows(), had) - had;
-  }
+  void expire(std::int64_t before_ns);
   /// Whether any table is filling up, or has been full. Entities hold each other, so all kinds expire together.
-  [[nodiscard]] bool is_filling() const noexcept {
-    return std::ranges::any_of(limits_, [](const Limit& table) {
-      return table.quota->left_out() > 0 ||
-             Expiry::is_filling(table.quota->limit() - table.quota->remaining(), table.quota->limit());
-    });
-  }
+  [[nodiscard]] bool is_filling() const noexcept;
   [[nodiscard]] Expiry& expiry() noexcept { return expiry_; }
 
  private:
-  [[nodiscard]] std::size_t free_rows() const noexcept {
-    std::size_t rows = 0;
-    for (const Limit& table : limits_) rows += table.quota->remaining();
-    return rows;
-  }
+  [[nodiscard]] std::size_t free_rows() const noexcept;
+  void keep(std::unique_ptr<Part> part);
   [[nodiscard]] Part* find_part(const std::type_info& type) const noexcept;
   template <auto function, class Listener>
   void connect(Listener* listener) {

@@ -3,6 +3,9 @@
 
 namespace kparse::model {
 
+ObserverSet::ObserverSet() noexcept = default;
+ObserverSet::~ObserverSet() = default;
+
 void ObserverSet::insert(std::vector<Entry>& list, const Entry& entry) {
   list.insert(std::ranges::upper_bound(list, entry.stage, {}, &Entry::stage), entry);
 }

@@ -20,6 +20,11 @@ enum class Stage : std::uint8_t {
 
 class ObserverSet final : public Observer {
  public:
+  ObserverSet() noexcept;
+  ObserverSet(const ObserverSet&) = delete;
+  ObserverSet& operator=(const ObserverSet&) = delete;
+  ~ObserverSet() override;
+
   /// An observer whose type is not final gets every event, since a derived class may override any of them.
   template <class T>
   void add(T& observer, Stage stage = Stage::read) {

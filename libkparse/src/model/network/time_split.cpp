@@ -24,7 +24,7 @@ Transfer transfer_of(const Connection& on, Side from, std::uint32_t bytes, std::
   for (const Flow& flow : on.flows)
     if (flow.least_round_trip_ns != INT64_MAX)
       transfer.round_trip_ns = saturated_sum(transfer.round_trip_ns, flow.least_round_trip_ns);
-  const auto time_in = [&](const Flow& flow, Intervals Troubles::*kind) {
+  const auto time_in = [&](const Flow& flow, Intervals Troubles::* kind) {
     return flow.troubles ? (*flow.troubles.*kind).within(first_ns, last_ns) : 0;
   };
   const std::int64_t recovery_ns = time_in(sender, &Troubles::recovering);

@@ -5,6 +5,9 @@
 
 namespace kparse {
 
+ProgramSet::ProgramSet(Interest i) : interest_(std::move(i)) {}
+ProgramSet::~ProgramSet() = default;
+
 const Program& ProgramSet::out_of_memory() noexcept {
   static const Program p(Error{.code = Code::noMemory});
   return p;

@@ -36,8 +36,7 @@ Error wrong_api(int key) {
 std::string printable_topic(std::string_view topic) {
   constexpr std::size_t longest_name = 249;
   std::string name(topic.substr(0, longest_name));
-  std::ranges::replace_if(
-      name, [](char c) { return c < ' ' || c > '~'; }, '?');
+  std::ranges::replace_if(name, [](char c) { return c < ' ' || c > '~'; }, '?');
   return name;
 }
 

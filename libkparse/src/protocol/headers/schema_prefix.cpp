@@ -10,13 +10,13 @@ namespace kparse {
 
 namespace {
 
-struct Layout {
+struct PrefixLayout {
   std::uint8_t first;
   std::size_t size;
   std::size_t id, uuid;  // where; 0: none
 };
 
-constexpr Layout layout_of(SchemaPrefix::Form f) noexcept {
+constexpr PrefixLayout layout_of(SchemaPrefix::Form f) noexcept {
   switch (f) {
     case SchemaPrefix::Form::confluent_guid:
       return {1, 17, 0, 1};
@@ -33,7 +33,7 @@ constexpr Layout layout_of(SchemaPrefix::Form f) noexcept {
 }  // namespace
 
 bool read_schema_prefix(Bytes in, SchemaPrefix::Form form, SchemaPrefix& out) noexcept {
-  const Layout l = layout_of(form);
+  const PrefixLayout l = layout_of(form);
   if (in.size() < l.size || in[0] != l.first) return false;
   out = {};
   out.form = form;

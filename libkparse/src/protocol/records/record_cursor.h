@@ -68,7 +68,7 @@ class RecordCursor {
   }
 
   /// The field that was read last, or that is wrong.
-  [[nodiscard]] const RecordField &field() const noexcept { return field_; }
+  [[nodiscard]] const RecordField& field() const noexcept { return field_; }
   /// Where the record ends, or the data if its length is wrong.
   [[nodiscard]] std::size_t end() const noexcept { return position() + rest_.size(); }
 

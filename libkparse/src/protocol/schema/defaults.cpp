@@ -4,8 +4,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include <fast_float/fast_float.h>
-
+#include "base/wire/parse_double.h"
 
 namespace kparse {
 
@@ -22,7 +21,7 @@ std::int64_t default_integer(const Field& f) noexcept {
 
 double default_float(const Field& f) noexcept {
   double v = 0;
-  fast_float::from_chars(f.default_value.data(), f.default_value.data() + f.default_value.size(), v);
+  parse_double(f.default_value.data(), f.default_value.data() + f.default_value.size(), v);
   return v;
 }
 

@@ -152,7 +152,7 @@ void list(Facts& facts, Lines& lines) {
     const Participants who(facts, rows);
     lines.add(
         who, is_failure(worst),
-        fmt::format(
+        format_text(
             "For {}, no commit of {} beyond offset {} of {} was accepted here. The log ended at least {} later.{}",
             time_text(worst.length_ns), who.groups_text(), worst.offset, partition_text(facts, *worst.subject),
             count_text(worst.lag, "offset"), other_partitions_text(who)),
@@ -161,7 +161,7 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "A group's offset in a partition, from an accepted commit or from OffsetFetch, does not change for {} "
               "while the log ends {} offsets or more after it. If OffsetFetch shows it first, and the first end of the "
               "log in the capture was already that far, the time begins there. If the capture has no commit of the "
@@ -170,7 +170,7 @@ Definition define() {
               "overlap are one line, with the figures of the partition that is furthest behind. Failures and other "
               "times are joined separately.",
               threshold_text(least_time), least_lag),
-          fmt::format(
+          format_text(
               "{}, in which the log grew by {} offsets and no long transaction held the partition, and one of four "
               "signs. The group commits the same offset again after {}. Or OffsetFetch still shows it after {}. Or the "
               "group had advanced there {} times, at intervals of at most a third of that time, and its members did not"

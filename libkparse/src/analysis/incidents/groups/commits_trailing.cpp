@@ -54,7 +54,7 @@ void list(Facts& facts, Lines& lines) {
   };
   list_runs(facts, runs, is_failure, [&](const Participants& who, const Row<Run>& worst, bool failure) {
     lines.add(who, failure,
-              fmt::format("For {}, the commits of {} trailed the end of {}: by at least {} at first, and {} at last.{}",
+              format_text("For {}, the commits of {} trailed the end of {}: by at least {} at first, and {} at last.{}",
                           time_text(worst.length_ns), who.groups_text(), partition_text(facts, *worst.subject),
                           count_text(worst.at_first, "offset"), count_text(worst.at_last, "offset"),
                           other_partitions_text(who)),
@@ -64,14 +64,14 @@ void list(Facts& facts, Lines& lines) {
 
 Definition define() {
   return {
-      fmt::format(
+      format_text(
           "For {}, a group's accepted commits in a partition advance, but each is {} offsets or more below the end "
           "that the log had at the commit before. Commits count if they change the offset and are {} apart. Such times "
           "of one group that "
           "overlap are one line, with the figures of the partition that is furthest behind. Failures and other "
           "times are joined separately.",
           threshold_text(least_time), least_lag, threshold_text(step_time)),
-      fmt::format("The distance has grown by a quarter and by {} offsets. Or it has shrunk by at most a quarter of the "
+      format_text("The distance has grown by a quarter and by {} offsets. Or it has shrunk by at most a quarter of the "
                   "offsets that were read meanwhile, and reading it at that rate would take --max-lag.",
                   least_change)};
 }

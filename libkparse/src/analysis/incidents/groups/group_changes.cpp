@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include <fmt/ranges.h>
 
 #include "analysis/incidents/lines.h"
+#include "base/support/format.h"
 #include "model/consumers/groups.h"
 #include "model/error_code.h"
 
@@ -76,27 +76,27 @@ void list(Facts& facts, Lines& lines) {
     const Participants who(facts, rows);
     std::vector<std::string> parts;
     if (all.rebalances > 0)
-      parts.push_back(fmt::format("{} {} captured here", plural(all.rebalances, "rebalance"),
+      parts.push_back(format_text("{} {} captured here", plural(all.rebalances, "rebalance"),
                                   all.rebalances == 1 ? "was" : "were"));
     if (all.departures > 0)
       parts.push_back(
-          fmt::format("{} left or had been removed {}", who.clients_text(), count_text(all.departures, "time")));
-    const std::string summary = fmt::format("In {}, {}", who.groups_text(), fmt::join(parts, ", and "));
+          format_text("{} left or had been removed {}", who.clients_text(), count_text(all.departures, "time")));
+    const std::string summary = format_text("In {}, {}", who.groups_text(), join_text(parts, ", and "));
     Line& line = lines.add(who, largest(rows, &Changes::departures).departures >= failing_departures, summary + '.',
                            "The first of these changes.");
     if (!all.reason.empty())
-      line.evidence.push_back({all.last, fmt::format("The last reason that a client gave: {}", all.reason)});
+      line.evidence.push_back({all.last, format_text("The last reason that a client gave: {}", all.reason)});
   }
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "A group has {} departures or {} rebalances, with at most {} between two such changes. A member departs "
               "when it leaves under its member id, or first learns by UNKNOWN_MEMBER_ID or FENCED_MEMBER_EPOCH that it "
               "was removed. A "
               "rebalance is a new generation, or a new highest member epoch.",
               least_departures, least_rebalances, threshold_text(longest_pause)),
-          fmt::format("One client id on one host departs {} times.", failing_departures)};
+          format_text("One client id on one host departs {} times.", failing_departures)};
 }
 
 }  // namespace

@@ -15,7 +15,7 @@ void list(Facts& facts, Lines& lines) {
     Participants who(facts, rows);
     if (const std::string group = facts.group_of(*all.subject); !group.empty()) who.groups.insert(group);
     lines.add(who, all.longest_ns >= failing_time,
-              fmt::format("{} ({}) of {}{} waited for {}{}.", plural(all.requests, "request"),
+              format_text("{} ({}) of {}{} waited for {}{}.", plural(all.requests, "request"),
                           apis_text(distinct(rows, &Subject::name)), who.clients_text(),
                           who.groups.empty() ? "" : " in " + who.groups_text(), all.requests > 1 ? "up to " : "",
                           time_text(all.longest_ns)),
@@ -24,11 +24,11 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "A JoinGroup or SyncGroup request gets no response for {}. Waits of one group that are at most {} apart "
               "are one line.",
               threshold_text(waits::least_join), threshold_text(waits::longest_pause)),
-          fmt::format("{}.", threshold_text(failing_time))};
+          format_text("{}.", threshold_text(failing_time))};
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include "analysis/incidents/lag/backlog.h"
 #include "analysis/incidents/signals.h"
 #include "base/support/saturate.h"
+#include "base/support/sort_rows.h"
 #include "kparse/convert.h"
 #include "model/consumers/offsets.h"
 
@@ -112,7 +113,7 @@ std::vector<RowList<LagChange>> setbacks_of(Facts& facts, const Reader& reader) 
   std::vector<double> ended;
   for (const auto& rows : setbacks)
     if (const auto all = joined(rows); !all.open) ended.push_back(all.length());
-  std::ranges::sort(ended, std::greater());
+  sort_rows(ended, std::greater());
   const double usual = ended.size() > 1 ? ended[1] : 0;
   std::erase_if(setbacks, [&](const auto& rows) {
     const auto all = joined(rows);

@@ -36,14 +36,14 @@ void list(Facts& facts, Lines& lines) {
   for (const auto& rows : bursts_by(facts.rows(moves), longest_pause, key)) {
     const Participants who(facts, rows);
     lines.add(who, false,
-              fmt::format("The heartbeats of {} were accepted by {}, and before that by {}.", who.hosts_text(),
+              format_text("The heartbeats of {} were accepted by {}, and before that by {}.", who.hosts_text(),
                           who.servers_text(), facts.name_of(facts.server(rows.front()->previous))),
               "The first heartbeat that the new address accepts.");
   }
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "A broker's BrokerHeartbeat succeeds at another address than the one before. Only the active controller "
               "accepts it. Moves between the same addresses that are at most {} apart are one line.",
               threshold_text(longest_pause)),

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/incidents/lines.h"
+#include "base/support/sort_rows.h"
 #include "model/producers/sequences.h"
 
 namespace kparse::analysis::incidents::hot_partition {
@@ -101,8 +102,7 @@ class Watcher final : public Tracker {
   }
 
   void compare_window(Topic& topic, std::string_view source) {
-    std::ranges::sort(topic.active, std::greater(),
-                      [](const Partition* p) { return std::pair(p->records, p->number); });
+    sort_rows(topic.active, std::greater(), [](const Partition* p) { return std::pair(p->records, p->number); });
     const std::size_t all = topic.partitions.size();
     std::size_t hot = 0;
     auto rest = static_cast<double>(topic.records);
@@ -160,7 +160,7 @@ void list(Facts& facts, Lines& lines) {
                             row.partitions >= failing_partitions && records >= failing_rate * row.length();
     lines
         .add(who, is_extreme && hot[who.topics_text()].size() == 1,
-             fmt::format("{} got {} of the {} that were added to the {} of its topic seen here.", who.partitions_text(),
+             format_text("{} got {} of the {} that were added to the {} of its topic seen here.", who.partitions_text(),
                          human_share(static_cast<std::uint64_t>(row.records), row.topic_records),
                          plural(row.topic_records, "record"), count_text(row.partitions, "partition")),
              "The first of its records.")
@@ -170,13 +170,13 @@ void list(Facts& facts, Lines& lines) {
 
 Definition define() {
   return {
-      fmt::format("The records that are written to a topic, and apart from them the growth of its high watermarks, are "
+      format_text("The records that are written to a topic, and apart from them the growth of its high watermarks, are "
                   "counted in "
                   "windows of at least {} and {} records. In {} windows over {}, at most {} apart, a partition gets {} "
                   "times the mean of the others. It gets most of the records of that whole time.",
                   threshold_text(least_window), least_records, least_windows, threshold_text(least_time),
                   threshold_text(skewed.join_ns), least_skew),
-      fmt::format(
+      format_text(
           "It gets {} % of the records of {} or more partitions, and {} records a second. No other partition of the"
           " topic has such a line.",
           failing_percent, failing_partitions, failing_rate)};

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include <fmt/ranges.h>
 
 #include "analysis/incidents/lines.h"
+#include "base/support/format.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "protocol/decode/read_fields.h"
@@ -64,7 +64,7 @@ class Watcher final : public Tracker, public Observer {
     const model::Partition* const partition = partitions_.of(change.topic, change.partition);
     if (partition == nullptr) return;
     Subject subject = in_partition(about(*seen_.connection), *partition);
-    subject.name = fmt::format("{}", fmt::join(change.replicas, ", "));
+    subject.name = join_text(change.replicas, ", ");
     log_.extend(changes, std::move(subject), seen_.at, seen_.at)->leader = change.leader;
   }
 
@@ -80,7 +80,7 @@ void list(Facts& facts, Lines& lines) {
     const auto& first = *rows.front();
     const Participants who(facts, rows);
     Line& line = lines.add(who, false,
-                           fmt::format("Broker {} asked the controller to set the in-sync replicas of {} to [{}].",
+                           format_text("Broker {} asked the controller to set the in-sync replicas of {} to [{}].",
                                        first.leader, who.partitions_text(), first.subject->name),
                            "The first of these requests.");
     line.subject.broker = static_cast<std::int32_t>(first.leader);
@@ -89,7 +89,7 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "A leader sends AlterPartition to the controller. Its requests for one set of replicas that are at most "
               "{} apart are one line.",
               threshold_text(longest_pause)),

@@ -80,22 +80,22 @@ void list(Facts& facts, Lines& lines) {
     const Participants who(facts, rows);
     Line& line =
         lines.add(who, longest.idle_ns >= failing_time,
-                  fmt::format("After a write of {} with the transactional id {}, no other write or EndTxn was captured "
+                  format_text("After a write of {} with the transactional id {}, no other write or EndTxn was captured "
                               "here for {}.{}",
                               who.clients_text(), longest.subject->name, time_text(longest.idle_ns),
-                              rows.size() > 1 ? fmt::format(" It is the longest of {} such times.", rows.size()) : ""),
+                              rows.size() > 1 ? format_text(" It is the longest of {} such times.", rows.size()) : ""),
                   "The write is acknowledged.");
     line.subject.transactional_id = only(distinct(rows, &Subject::name));
   }
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "{} pass between the last acknowledged write of a transactional id and its EndTxn or InitProducerId. A "
               "time that lasts until the end of the capture counts if the id has ended a transaction here before. Such "
               "times of one client that are at most {} apart are one line.",
               threshold_text(least_time), threshold_text(failing_time)),
-          fmt::format("{}.", threshold_text(failing_time))};
+          format_text("{}.", threshold_text(failing_time))};
 }
 
 }  // namespace

@@ -106,7 +106,7 @@ void list_truncations(Facts& facts, Lines& lines, bool same_topic, Listed& liste
     if (same_topic) listed.insert(who.partitions.begin(), who.partitions.end());
     Line& line =
         lines.add(who, same_topic,
-                  fmt::format("Responses for {} continued at offset {}, after {} up to {}.{}",
+                  format_text("Responses for {} continued at offset {}, after {} up to {}.{}",
                               partition_text(facts, *worst.subject), worst.new_offset,
                               worst.acknowledged ? "writes had been acknowledged" : "consumers had been shown offsets",
                               worst.old_end.amount, other_partitions_text(who)),

@@ -117,12 +117,12 @@ void list(Facts& facts, Lines& lines) {
     const auto& longest = largest(rows, &HeldOffset::held_ns);
     const Subject& subject = *longest.subject;
     const Participants who(facts, rows);
-    std::string summary = fmt::format("The last stable offset of {} stayed at {}, below the high watermark, for {}.",
+    std::string summary = format_text("The last stable offset of {} stayed at {}, below the high watermark, for {}.",
                                       partition_text(facts, subject), longest.offset, time_text(longest.held_ns));
     if (!subject.name.empty())
-      summary += fmt::format(" That offset was written by {} with the transactional id {}.", id_or_host(subject),
+      summary += format_text(" That offset was written by {} with the transactional id {}.", id_or_host(subject),
                              subject.name);
-    if (rows.size() > 1) summary += fmt::format(" It is the longest of {} such times in this topic.", rows.size());
+    if (rows.size() > 1) summary += format_text(" It is the longest of {} such times in this topic.", rows.size());
     Line& line = lines.add(who, is_failure(longest), std::move(summary), "The first response that shows one.");
     line.subject.transactional_id = only(distinct(rows, &Subject::name));
     line.parties.shared = true;  // Any consumer of the topic may wait.
@@ -130,13 +130,13 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "Fetch responses show one last stable offset of a partition, below its high watermark, for {}. The time "
               "ends with a response that shows another, or else with the last that shows this one, and has no end if "
               "that is in the last 5 s of the capture. Such times in one "
               "topic that are at most {} apart are one line. Failures and other times are joined separately.",
               threshold_text(least_hold), threshold_text(least_hold)),
-          fmt::format("{}, and {} times as long as any other such time in that partition.",
+          format_text("{}, and {} times as long as any other such time in that partition.",
                       threshold_text(failing_time), contrast)};
 }
 

@@ -127,21 +127,21 @@ void list(Facts& facts, Lines& lines) {
                                                             : " that wrote to " + partition_text(facts, source);
     Line& line = lines.add(
         who, is_most && length_ns(fullest) >= failing_time,
-        fmt::format("{} of {} of {}{}{} were aborted.", fullest.aborts, plural(fullest.transactions, "transaction"),
-                    id.empty() ? fmt::format("producer {}", fullest.producer_id) : "the transactional id " + id,
-                    who.clients.empty() ? "" : fmt::format(" ({})", who.clients_text()), scope),
+        format_text("{} of {} of {}{}{} were aborted.", fullest.aborts, plural(fullest.transactions, "transaction"),
+                    id.empty() ? format_text("producer {}", fullest.producer_id) : "the transactional id " + id,
+                    who.clients.empty() ? "" : format_text(" ({})", who.clients_text()), scope),
         "The first abort.");
     line.subject.transactional_id = id;
   }
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "A producer id has {} aborts, at most {} apart and with fewer than {} commits in between. The evidence is"
               " its EndTxn responses, its fencing, WriteTxnMarkers, or the markers of one partition, whichever shows "
               "most.",
               least_aborts, threshold_text(longest_pause), commits_to_recover),
-          fmt::format("Half of its transactions, over {}.", threshold_text(failing_time))};
+          format_text("Half of its transactions, over {}.", threshold_text(failing_time))};
 }
 
 }  // namespace

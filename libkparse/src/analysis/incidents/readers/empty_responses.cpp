@@ -13,7 +13,7 @@ void list(Facts& facts, Lines& lines) {
     const auto& worst = largest(rows, &AnyRow::length);
     const Participants who(facts, rows);
     lines.add(who, true,
-              fmt::format("For {}, {} sent {} no records of {} at offset {}, although the log ended up to {} later.{}",
+              format_text("For {}, {} sent {} no records of {} at offset {}, although the log ended up to {} later.{}",
                           time_text(length_ns(worst)), who.servers_text(), who.clients_text(),
                           partition_text(facts, *worst.subject), worst.offset,
                           count_text(worst.waiting_records, "offset"), other_partitions_text(who)),
@@ -22,7 +22,7 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "A consumer keeps fetching a partition at one offset, and gets no records of it for {}, while "
               "acknowledged writes or a high watermark show later offsets. That takes at least five responses or "
               "writes. Responses that other partitions fill or that"

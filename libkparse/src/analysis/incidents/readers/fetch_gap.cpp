@@ -163,13 +163,13 @@ void list(Facts& facts, Lines& lines) {
       who.groups.insert(group);
       name += " in " + who.groups_text();
     }
-    if (follower >= 0) name += fmt::format(" (replica {})", follower);
+    if (follower >= 0) name += format_text(" (replica {})", follower);
     Line& line = lines.add(
         who, is_failure(longest),
-        fmt::format("{} Fetch of {} was open here for {}.",
+        format_text("{} Fetch of {} was open here for {}.",
                     longest.estimated ? "By the sizes and times of its TLS records, no" : "No", name,
                     rows.size() == 1 ? time_text(longest.length_ns)
-                                     : fmt::format("up to {}, {} times", time_text(longest.length_ns), rows.size())),
+                                     : format_text("up to {}, {} times", time_text(longest.length_ns), rows.size())),
         "The last Fetch response before it.");
     if (follower >= 0) line.subject.broker = follower;
   }
@@ -177,13 +177,13 @@ void list(Facts& facts, Lines& lines) {
 
 Definition define() {
   return {
-      fmt::format("After a Fetch or ShareFetch response without an error, a throttle time or a preferred replica, its "
+      format_text("After a Fetch or ShareFetch response without an error, a throttle time or a preferred replica, its "
                   "client has no such request open at any captured address for {}, while that connection stays open. A "
                   "client is a client id on a host, and may be a follower. Under TLS without keys, fetches are "
                   "estimated. The gaps of one group or host that are at most "
                   "{} apart are one line.",
                   threshold_text(least_time), threshold_text(failing_time)),
-      fmt::format(
+      format_text(
           "{} of it pass without a new commit or acknowledgement. The client must have got records for {}, the last"
           " within {} of the gap, and no new assignment within {} of its start. Never if the snapshot length has "
           "truncated packets.",

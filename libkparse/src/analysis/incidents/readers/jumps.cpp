@@ -123,10 +123,10 @@ void add_lines(Facts& facts, Lines& lines, std::string_view way, bool failure, s
     const auto& last = largest(rows, [](const AnyRow* row) { return row->last.time_ns; });
     Participants who(facts, rows);
     if (const std::string group = facts.group_of(*last.subject); !group.empty()) who.groups.insert(group);
-    std::string summary = fmt::format(fmt::runtime(sentence), who.clients_text(), partition_text(facts, *last.subject),
-                                      last.old_offset, last.new_offset);
+    std::string summary = format_runtime(sentence, who.clients_text(), partition_text(facts, *last.subject),
+                                         last.old_offset, last.new_offset);
     if (all.jumps > 1)
-      summary += fmt::format(" It is the last of {} such jumps, over {} in all.", all.jumps,
+      summary += format_text(" It is the last of {} such jumps, over {} in all.", all.jumps,
                              count_text(all.distance, "offset"));
     lines.add(who, failure, std::move(summary), "The first jump.");
   }

@@ -44,8 +44,7 @@ class Watcher final : public Tracker, public Observer {
   void add(RunRecorder& run, const Client& client, const model::Partition& partition, std::int64_t timestamp_ms) {
     const std::int64_t age_ns = age_at(seen_.now, timestamp_ms);
     if (age_ns < least_age) return run.end();
-    run.add(
-        log_, runs, [&] { return in_partition(about(client), partition); }, seen_.now, age_ns, least_time);
+    run.add(log_, runs, [&] { return in_partition(about(client), partition); }, seen_.now, age_ns, least_time);
   }
 
   model::Partitions& partitions_ = model_.part<model::Partitions>();
@@ -63,7 +62,7 @@ void list(Facts& facts, Lines& lines) {
   list_runs(facts, runs, is_failure, [&](const Participants& who, const Row<Run>& worst, bool failure) {
     lines.add(
         who, failure,
-        fmt::format(
+        format_text(
             "By their timestamps, the records that {} fetched from {} were {} old at first, and {} old {} later.{}",
             who.clients_text(), partition_text(facts, *worst.subject), time_text(worst.at_first),
             time_text(worst.at_last), time_text(worst.length_ns), other_partitions_text(who)),
@@ -73,12 +72,12 @@ void list(Facts& facts, Lines& lines) {
 
 Definition define() {
   return {
-      fmt::format("For {}, whenever a whole Fetch or ShareFetch response gives a consumer records of a partition, the "
+      format_text("For {}, whenever a whole Fetch or ShareFetch response gives a consumer records of a partition, the "
                   "newest timestamp of "
                   "the first batch is {} older than the response. Such times of one client that overlap are one line, "
                   "with the figures of the oldest partition. Failures and other times are joined separately.",
                   threshold_text(least_time), threshold_text(least_age)),
-      fmt::format(
+      format_text(
           "The age has grown by {}, and either by a quarter or beyond --max-lag, while the timestamps advanced by "
           "more than {}.",
           threshold_text(failing_growth), threshold_text(least_advance))};

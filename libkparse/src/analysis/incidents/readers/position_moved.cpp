@@ -15,7 +15,7 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "A consumer fetches {} offsets beyond those that it was sent, without a ListOffsets or OffsetFetch "
               "request in between. Or it "
               "continues at a lower offset after OFFSET_OUT_OF_RANGE. Or an accepted commit outside a transaction is {}"

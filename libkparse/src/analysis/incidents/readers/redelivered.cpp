@@ -45,7 +45,7 @@ void list(Facts& facts, Lines& lines) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
     lines.add(who, all.highest_count >= failing_count,
-              fmt::format(
+              format_text(
                   "{} of {} that had been delivered before went to {} in share {}, with a delivery count of up to {}.",
                   count_text(all.offsets, "offset"), who.topics_text(), who.clients_text(), who.groups_text(),
                   all.highest_count.amount),
@@ -54,11 +54,11 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "A ShareFetch response has records with a delivery count above 1. Those of one share group that are at "
               "most {} apart are one line.",
               threshold_text(longest_pause)),
-          fmt::format("A delivery count of {}.", failing_count)};
+          format_text("A delivery count of {}.", failing_count)};
 }
 
 }  // namespace

@@ -13,7 +13,7 @@ void list(Facts& facts, Lines& lines) {
     const auto& worst = largest(rows, &readers::Rereading::times);
     const Participants who(facts, rows);
     lines.add(who, true,
-              fmt::format("The fetches of {} went back to offset {} of {} {}, over {}.{}", who.clients_text(),
+              format_text("The fetches of {} went back to offset {} of {} {}, over {}.{}", who.clients_text(),
                           worst.offset, partition_text(facts, *worst.subject), plural(worst.times, "time"),
                           time_text(length_ns(worst)), other_partitions_text(who)),
               "The first response after it went back.");
@@ -21,7 +21,7 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "A consumer fetches an offset although it was sent a batch that reaches beyond it, and goes back to that "
               "same offset {} times over {}. An offset that ListOffsets has just given it does not count. Those of one "
               "client that are at most {} apart are one line.",

@@ -40,7 +40,7 @@ void list(Facts& facts, Lines& lines) {
   list_runs(facts, runs, is_failure, [&](const Participants& who, const Row<Run>& worst, bool failure) {
     lines.add(
         who, failure,
-        fmt::format(
+        format_text(
             "For {}, every Fetch response to {} ended short of the end of {}: by {} at first, and {} at last.{}",
             time_text(worst.length_ns), who.clients_text(), partition_text(facts, *worst.subject),
             count_text(worst.at_first, "offset"), count_text(worst.at_last, "offset"), other_partitions_text(who)),
@@ -50,13 +50,13 @@ void list(Facts& facts, Lines& lines) {
 
 Definition define() {
   return {
-      fmt::format(
+      format_text(
           "For {}, every Fetch response with a partition leaves its reader {} offsets or more before the high "
           "watermark, or before the last stable offset if it reads committed records. The first such response of a "
           "reader must have records. Such times of one client id that overlap are one line, with the figures of the"
           " partition that is furthest behind. Failures and other times are joined separately.",
           threshold_text(least_time), least_lag),
-      fmt::format("The distance has grown by a quarter and by {} offsets. Or it has shrunk by at most a quarter of the "
+      format_text("The distance has grown by a quarter and by {} offsets. Or it has shrunk by at most a quarter of the "
                   "offsets that were read meanwhile, and reading it at that rate would take --max-lag. In both cases, "
                   "the next response does not reach the end.",
                   least_change)};

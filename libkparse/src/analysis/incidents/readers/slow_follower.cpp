@@ -78,7 +78,7 @@ void list(Facts& facts, Lines& lines) {
         const Participants who(facts, rows);
         Line& line =
             lines.add(who, failure,
-                      fmt::format("{} of broker {} to {} came {} or more after the previous response, up to {}.",
+                      format_text("{} of broker {} to {} came {} or more after the previous response, up to {}.",
                                   hits_text(rows, "Fetch request"), all.subject->number, who.servers_text(),
                                   threshold_text(least_ns), time_text(all.longest_ns)),
                       "The first of these requests.");
@@ -87,14 +87,14 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "A follower sends its next Fetch {} or more after a response without an error, on the same connection. "
               "Responses count only if they have no partition, or one in which it had reached the high watermark. That "
               "happens {} times over {}, at most {} apart, and for {} % of these fetches, or {} % if the capture has "
               "dropped packets.",
               threshold_text(levels.line_ns), least_fetches, threshold_text(least_time), threshold_text(longest_pause),
               least_percent, least_percent_with_drops),
-          fmt::format("The same with {}.", threshold_text(levels.failure_ns))};
+          format_text("The same with {}.", threshold_text(levels.failure_ns))};
 }
 
 }  // namespace

@@ -75,7 +75,7 @@ void list(Facts& facts, Lines& lines) {
     const Participants who = participants_of(facts, rows);
     const std::string& user = all.subject->name;
     lines.add(who, true,
-              fmt::format("{} of {}{} got {} from {}.", plural(all.attempts, "SASL login"), who.clients_text(),
+              format_text("{} of {}{} got {} from {}.", plural(all.attempts, "SASL login"), who.clients_text(),
                           user.empty() ? "" : " as user " + user, error_text(all.error), who.servers_text()),
               "The first of these responses.");
   }
@@ -83,7 +83,7 @@ void list(Facts& facts, Lines& lines) {
     const auto all = joined(rows);
     const Participants who = participants_of(facts, rows);
     lines.add(who, true,
-              fmt::format("{} of {} to {} got a close instead of a reply.",
+              format_text("{} of {} to {} got a close instead of a reply.",
                           plural(all.attempts, all.bare_token ? "bare SASL token" : "SASL token"), who.clients_text(),
                           who.servers_text()),
               "The first of these tokens.");
@@ -91,7 +91,7 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "A SaslHandshake or SaslAuthenticate response has an error code, or the server closes the connection "
               "instead of replying to a SASL token. Those of one user and code that are at most {} apart are one line.",
               threshold_text(longest_pause)),

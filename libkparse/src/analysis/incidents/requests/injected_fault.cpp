@@ -39,14 +39,14 @@ void list(Facts& facts, Lines& lines) {
   for (const auto& rows : bursts_by(facts.rows(injected), longest_pause, key)) {
     const Participants who(facts, rows);
     lines.add(who, true,
-              fmt::format("kparse proxy injected a fault between {} and {}: {}.", who.clients_text(),
+              format_text("kparse proxy injected a fault between {} and {}: {}.", who.clients_text(),
                           who.servers_text(), joined(rows).comment),
               "The first of these faults.");
   }
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "A packet has the comment with which kparse proxy marks a fault of --fault. The errors, delays, throttle "
               "times and closes that it injects count for no other kind. Faults of one kind that are at most {} apart "
               "are one line.",

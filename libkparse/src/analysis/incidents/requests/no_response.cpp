@@ -12,18 +12,18 @@ void list(Facts& facts, Lines& lines) {
     const auto& longest = largest(rows, &waits::Waits::longest_ns);
     Line& line = lines.add(
         who, true,
-        fmt::format("{} ({}) of {} to {} had no response for {}{} at the head of {}. {}",
+        format_text("{} ({}) of {} to {} had no response for {}{} at the head of {}. {}",
                     plural(all.requests, "request"), apis_text(distinct(rows, &Subject::name)), who.clients_text(),
                     who.servers_text(), all.requests > 1 ? "up to " : "", time_text(all.longest_ns),
                     all.requests > 1 ? "their connections" : "its connection", waits::others_text(rows)),
         "The first of these requests.");
     if (longest.longest_ns.at != who.first)
-      line.evidence.push_back({longest.longest_ns.at, fmt::format("This {} waited longest.", longest.subject->name)});
+      line.evidence.push_back({longest.longest_ns.at, format_text("This {} waited longest.", longest.subject->name)});
   }
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "The oldest request of a connection gets no byte of its response for {} beyond the wait that it allows. "
               "That is the maximum wait of a fetch, or the response's own throttle time, or {} for ListOffsets from "
               "version 10 and for admin requests with a timeout. The time begins when the request is complete, or after"

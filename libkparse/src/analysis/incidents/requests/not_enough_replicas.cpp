@@ -55,14 +55,14 @@ void list(Facts& facts, Lines& lines) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
     lines.add(who, true,
-              fmt::format("{} of {}{} got {}.", plural(all.writes, "write"), who.clients_text(),
+              format_text("{} of {}{} got {}.", plural(all.writes, "write"), who.clients_text(),
                           who.topics.empty() ? "" : " to " + who.topics_text(), all.error),
               "The first of these responses.");
   }
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "A partition in a response has NOT_ENOUGH_REPLICAS or NOT_ENOUGH_REPLICAS_AFTER_APPEND. Brokers also use "
               "the first to make a transactional write wait, so there it counts only after a second in which the "
               "partition got no other result on that connection. Those with one code that are at most {} apart are one "

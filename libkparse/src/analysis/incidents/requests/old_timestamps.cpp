@@ -38,7 +38,7 @@ void list(Facts& facts, Lines& lines) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
     lines.add(who, false,
-              fmt::format("The timestamps in {} of {} were {} or more older than their Produce request, up to {}.",
+              format_text("The timestamps in {} of {} were {} or more older than their Produce request, up to {}.",
                           plural(static_cast<std::uint64_t>(all.hits), "batch", "batches"), who.clients_text(),
                           threshold_text(least_age), time_text(all.longest_ns)),
               "The first of these requests.");
@@ -47,7 +47,7 @@ void list(Facts& facts, Lines& lines) {
 
 Definition define() {
   return {
-      fmt::format("The newest timestamp of a batch is {} older than the packet that completes its Produce request. One "
+      format_text("The newest timestamp of a batch is {} older than the packet that completes its Produce request. One "
                   "client sends {} such batches to one address at most {} apart, and they are {} % of its batches "
                   "there. Those that are at most "
                   "{} apart are one line.",

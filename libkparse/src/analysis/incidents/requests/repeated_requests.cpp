@@ -62,7 +62,7 @@ void list(Facts& facts, Lines& lines) {
   for (const Row<Repeats>* row : facts.rows(repeats, lasts)) {
     const Participants who(facts, {row});
     lines.add(who, rate_of(*row) >= failing_rate,
-              fmt::format(
+              format_text(
                   "{} {} requests of {} on {} followed each other rapidly and moved no records: {:.0f} a second.",
                   human_count(row->requests), row->subject->name, who.clients_text(), who.hosts_text(), rate_of(*row)),
               "The first of these responses.");
@@ -70,13 +70,13 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "A response without records comes within {} of the previous such response on its connection, or within {}"
               " for a fetch. Writes, acknowledgements, transactions and the first {} responses of a connection do not "
               "count. One host has {} of them a second for one API, over {} and at most {} apart.",
               threshold_text(rapid_request), threshold_text(rapid_fetch), start_responses, least_rate,
               threshold_text(least_time), threshold_text(longest_pause)),
-          fmt::format("{} a second.", failing_rate)};
+          format_text("{} a second.", failing_rate)};
 }
 
 }  // namespace

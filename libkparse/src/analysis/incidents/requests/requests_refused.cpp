@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include <fmt/ranges.h>
 
 #include "analysis/common/failures.h"
 #include "analysis/incidents/lines.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "checks/lint/errors/error_severity.h"
 #include "model/cluster/topics.h"
 #include "protocol/schema/enums.h"
@@ -91,14 +92,14 @@ std::string meaning_of(std::int16_t code) {
   const lint::ErrorAdvice* const advice = lint::error_advice(code);
   if (advice == nullptr || advice->without_guess.empty()) return "";
   const std::string_view text = advice->without_guess;
-  return fmt::format(" {}.", text.substr(0, std::min({text.find(". "), text.find("; "), text.size() - 1})));
+  return format_text(" {}.", text.substr(0, std::min({text.find(". "), text.find("; "), text.size() - 1})));
 }
 
 /// ", the last for orders-1", " for group billing" or nothing.
 std::string target_of(const Participants& who, const RowList<Refusals>& rows) {
   const auto& last = largest(rows, [](const AnyRow* row) { return row->last.time_ns; });
   if (who.topics.size() == 1 && last.subject->topic != TopicKept() && last.partition >= 0)
-    return fmt::format("{} for {}-{}", joined(rows).responses > 1 ? ", the last" : "", who.topics_text(),
+    return format_text("{} for {}-{}", joined(rows).responses > 1 ? ", the last" : "", who.topics_text(),
                        last.partition);
   if (!who.topics.empty()) return " for " + who.topics_text();
   return who.groups.empty() ? "" : " for " + who.groups_text();
@@ -109,7 +110,7 @@ std::vector<std::int64_t> times_of_unsplit_batches(Facts& facts) {
   std::vector<std::int64_t> times;
   for (const Finding* finding : facts.errors_of("KP-TOO-LARGE"))
     for (const Stamp& place : finding->places) times.push_back(place.time_ns);
-  std::ranges::sort(times);
+  sort_rows(times);
   return times;
 }
 
@@ -133,7 +134,7 @@ void list(Facts& facts, Lines& lines) {
       const bool lasts =
           code == error_code::not_leader_or_follower ? std::ranges::any_of(rows, persists) : persists(&all);
       lines.add(who, is_final || lasts,
-                fmt::format("{} ({}) from {} to {} had {}{}.{}", plural(all.responses, "response"),
+                format_text("{} ({}) from {} to {} had {}{}.{}", plural(all.responses, "response"),
                             apis_text(distinct(rows, &Refusals::apis)), who.servers_text(), who.clients_text(),
                             error_text(code), target_of(who, rows), meaning_of(code)),
                 "The first of these responses.");
@@ -147,12 +148,12 @@ std::string codes_text(bool steps) {
     const bool is_step = error.severity == Severity::info || recurs_by_design(error.code);
     if (steps ? is_step : !is_step && is_retried(error.code, error.severity)) names.push_back(error.name);
   }
-  return fmt::format("{}", fmt::join(names, ", "));
+  return join_text(names, ", ");
 }
 
 Definition define() {
   return {
-      fmt::format("A response has an error code that is no step of a protocol. Those with one code that are at most {} "
+      format_text("A response has an error code that is no step of a protocol. Those with one code that are at most {} "
                   "apart are one line, and a line of codes that clients retry must span {}. The steps are {}, and "
                   "SECURITY_DISABLED in DescribeAcls. Clients retry"
                   " {}, and MESSAGE_TOO_LARGE for a batch of several records, unless lint has the error KP-TOO-LARGE. "
@@ -160,7 +161,7 @@ Definition define() {
                   "after a second in a row. In a few APIs a code counts differently, as "
                   "the severity of its lint finding shows.",
                   threshold_text(longest_pause), threshold_text(least_retrying), codes_text(true), codes_text(false)),
-      fmt::format("One response. If clients retry the code, {} over {}. For NOT_LEADER_OR_FOLLOWER, they must come "
+      format_text("One response. If clients retry the code, {} over {}. For NOT_LEADER_OR_FOLLOWER, they must come "
                   "from one address to one client, for one topic.",
                   failing_responses, threshold_text(failing_time))};
 }

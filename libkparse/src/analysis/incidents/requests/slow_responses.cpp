@@ -67,7 +67,7 @@ void list(Facts& facts, Lines& lines) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
     Line& line = lines.add(who, failure,
-                           fmt::format("{} ({}) from {} to {} took {} or more, up to {}.", hits_text(rows, "response"),
+                           format_text("{} ({}) from {} to {} took {} or more, up to {}.", hits_text(rows, "response"),
                                        apis_text(distinct(rows, &Subject::name)), who.servers_text(),
                                        who.clients_text(), threshold_text(least_ns), time_text(all.longest_ns)),
                            "The first slow response.");
@@ -80,7 +80,7 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "Of one client's requests of one API to one address, {} over {} take {} or more, at most {} apart, and "
               "they are {} % of all. The time runs until the first byte of the response. It excludes the wait that the "
               "request allows, its time behind earlier requests, retransmissions, and the round trip to a distant "
@@ -89,7 +89,7 @@ Definition define() {
               " that overlap are one line, but failures only if they have one address.",
               least_responses, threshold_text(least_time), threshold_text(levels.line_ns),
               threshold_text(longest_pause), least_percent),
-          fmt::format("The same with {} and {} %. It replaces the line for the lower threshold.",
+          format_text("The same with {} and {} %. It replaces the line for the lower threshold.",
                       threshold_text(levels.failure_ns), failing_percent)};
 }
 

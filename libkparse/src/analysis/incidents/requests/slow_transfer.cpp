@@ -43,7 +43,7 @@ class Watcher final : public Tracker {
     if (r.at.time_ns - r.first.time_ns < least_time || r.exchange == nullptr) return;
     if (has_gap(r, Side::server)) return;
     const auto split = model::split_time(r.connection, *r.exchange, {r.first.time_ns, seen_.at.time_ns, r.overdue_ns});
-    add(responses, r, r.first, fmt::format("The last {} spent {}.", name_or_key(r.api_key), split.text()));
+    add(responses, r, r.first, format_text("The last {} spent {}.", name_or_key(r.api_key), split.text()));
   }
 
   void add(const SignalType<Transfers>& signal, const model::Origin& r, const Stamp& first, const std::string& split) {
@@ -65,7 +65,7 @@ void list(Facts& facts, Lines& lines) {
       std::string sender = who.clients_text(), receiver = who.servers_text();
       if (signal == &responses) std::swap(sender, receiver);
       Line& line = lines.add(who, largest(rows, &Transfers::total_ns).total_ns >= failing_time,
-                             fmt::format("{} from {} to {} took {}{} from the first byte until TCP had all.",
+                             format_text("{} from {} to {} took {}{} from the first byte until TCP had all.",
                                          plural(all.messages, signal == &requests ? "request" : "response"), sender,
                                          receiver, all.messages > 1 ? "up to " : "", time_text(all.longest_ns)),
                              "The first of these messages begins.");
@@ -75,12 +75,12 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "A request or a response takes {} from its first byte until TCP has all bytes up to its last. It does not"
               " count once the capture lacks bytes of that direction. Those of one direction that are at most {} apart "
               "are one line.",
               threshold_text(least_time), threshold_text(longest_pause)),
-          fmt::format("{} in all between one client and one address.", threshold_text(failing_time))};
+          format_text("{} in all between one client and one address.", threshold_text(failing_time))};
 }
 
 }  // namespace

@@ -56,7 +56,7 @@ void list(Facts& facts, Lines& lines) {
     const std::string& user = all.subject->name;
     Line& line = lines.add(
         who, all.wait_ns >= failing_time,
-        fmt::format("{} ({}) to {}{} had a throttle time: {} in all, and at most {}.",
+        format_text("{} ({}) to {}{} had a throttle time: {} in all, and at most {}.",
                     plural(all.responses, "response"), apis_text(distinct(rows, &Throttles::apis)), who.clients_text(),
                     user.empty() ? "" : " as user " + user, time_text(all.wait_ns), time_text(all.longest_ns)),
         "The first of these responses.");
@@ -65,10 +65,10 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format("A completely captured response has a throttle time. Those for one client id and user that are "
+  return {format_text("A completely captured response has a throttle time. Those for one client id and user that are "
                       "at most {} apart are one line.",
                       threshold_text(longest_pause)),
-          fmt::format("{} in all.", threshold_text(failing_time))};
+          format_text("{} in all.", threshold_text(failing_time))};
 }
 
 }  // namespace

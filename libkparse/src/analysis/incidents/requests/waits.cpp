@@ -161,9 +161,9 @@ std::string others_text(const RowList<Waits>& rows) {
   const std::uint64_t silent = count_silent(rows);
   const std::string when = all.requests == 1        ? "Meanwhile"
                            : silent == all.requests ? "During each of these waits"
-                           : silent > 0             ? fmt::format("During {} of these waits", human_count(silent))
+                           : silent > 0             ? format_text("During {} of these waits", human_count(silent))
                                                     : "During the last of these waits";
-  return fmt::format("{}, that address sent {}.", when,
+  return format_text("{}, that address sent {}.", when,
                      silent > 0 ? "no byte on any connection for " + threshold_text(least_overdue) + " or more"
                                 : count_text(all.other_responses, "other response"));
 }

@@ -8,7 +8,7 @@ void list(Facts& facts, Lines& lines) {
   for (const Finding* finding : facts.errors_of("KP-CRC")) {
     const Participants who(facts, *finding);
     lines.add(who, true,
-              fmt::format("{} between {} and {} had a wrong checksum here{}.",
+              format_text("{} between {} and {} had a wrong checksum here{}.",
                           plural(finding->count, "batch", "batches"), who.clients_text(), who.servers_text(),
                           finding->count > finding->places.size() ? ", from this time on" : ""),
               "The first of these messages.");

@@ -76,22 +76,22 @@ void list(Facts& facts, Lines& lines) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
     std::string summary =
-        fmt::format("{} of {} {} closed first from the address of {}.", plural(all.connections, "connection"),
+        format_text("{} of {} {} closed first from the address of {}.", plural(all.connections, "connection"),
                     who.clients_text(), all.connections == 1 ? "was" : "were", who.servers_text());
     if (all.unanswered > 0)
-      summary += fmt::format(" {} of them ended with a request unanswered, or before any response.", all.unanswered);
+      summary += format_text(" {} of them ended with a request unanswered, or before any response.", all.unanswered);
     lines.add(who, std::ranges::any_of(rows, repeats), std::move(summary), "The first FIN or RST.");
   }
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "The first FIN or RST of a connection comes from the Kafka address: while a request waits, within {} of "
               "the last request, or within {} of the SYN without any response. Closes at one address that are at most "
               "{} apart are one line. These do not count: a reset that both sides ignore, a failed TLS handshake, and a"
               " TLS connection on which the client may have sent close_notify before.",
               threshold_text(least_idle), threshold_text(least_idle), threshold_text(longest_pause)),
-          fmt::format("{} connections of one client over {}.", failing_connections, threshold_text(failing_time))};
+          format_text("{} connections of one client over {}.", failing_connections, threshold_text(failing_time))};
 }
 
 }  // namespace

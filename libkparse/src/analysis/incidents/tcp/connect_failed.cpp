@@ -57,7 +57,7 @@ void list(Facts& facts, Lines& lines) {
     const Participants who(facts, rows);
     const bool repeats = all.connections >= failing_connections || all.subject->number == Attempts::none;
     lines.add(who, all.connections >= many_connections || (repeats && length_ns(all) >= failing_time),
-              fmt::format("{} from {} to {}: the SYN {}.", plural(all.connections, "connection"), who.hosts_text(),
+              format_text("{} from {} to {}: the SYN {}.", plural(all.connections, "connection"), who.hosts_text(),
                           who.servers_text(),
                           all.subject->number == Attempts::refused ? "got a reset" : "was repeated without a reply"),
               "The first SYN.");
@@ -65,11 +65,11 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "A SYN to a Kafka address gets a reset, or is repeated before any reply. Attempts to one address that end"
               " alike and are at most {} apart are one line.",
               threshold_text(longest_pause)),
-          fmt::format("It lasts for {}, with {} connections if they are reset. Or it has {} connections.",
+          format_text("It lasts for {}, with {} connections if they are reset. Or it has {} connections.",
                       threshold_text(failing_time), failing_connections, many_connections)};
 }
 

@@ -75,19 +75,19 @@ void list(Facts& facts, Lines& lines) {
     std::string receiver = who.clients_text(), sender = who.servers_text();
     if (by_server_side(all)) std::swap(receiver, sender);
     lines.add(who, largest(rows, &ZeroWindows::closed_ns).closed_ns >= failing_time,
-              fmt::format("The TCP window of {} was zero for {} {}, for {} in all.", receiver, sender,
+              format_text("The TCP window of {} was zero for {} {}, for {} in all.", receiver, sender,
                           plural(all.times, "time"), time_text(all.closed_ns)),
               "The first zero window.");
   }
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "On the connections between one client and one server, one side advertises a TCP window of zero for {} in"
               " all, with pauses of at most {}. The windows of one client, or of one server, that are at most {} apart "
               "are one line, which adds up their times.",
               threshold_text(least_time), threshold_text(longest_pause), threshold_text(longest_pause)),
-          fmt::format("{} in all towards one peer.", threshold_text(failing_time))};
+          format_text("{} in all towards one peer.", threshold_text(failing_time))};
 }
 
 }  // namespace

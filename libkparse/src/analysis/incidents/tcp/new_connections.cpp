@@ -53,18 +53,18 @@ void list(Facts& facts, Lines& lines) {
     const Participants who(facts, {row});
     lines.add(
         who, static_cast<double>(row->connections) >= failing_rate * row->length(),
-        fmt::format("Host {} opened {} in {}{}.", who.hosts_text(), plural(row->connections, "connection"),
+        format_text("Host {} opened {} in {}{}.", who.hosts_text(), plural(row->connections, "connection"),
                     time_text(length_ns(*row)), row->clients.items().empty() ? "" : ", for " + who.clients_text()),
         "The first SYN.");
   }
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "One host opens {} connections to Kafka addresses over {}, at most {} apart. They count if they carry a "
               "request or TLS.",
               least_connections, threshold_text(least_time), threshold_text(longest_pause)),
-          fmt::format("{} connections a second.", failing_rate)};
+          format_text("{} connections a second.", failing_rate)};
 }
 
 }  // namespace

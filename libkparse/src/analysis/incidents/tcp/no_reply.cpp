@@ -14,7 +14,7 @@ void list(Facts& facts, Lines& lines) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
     lines.add(who, waits::count_silent(rows) >= failing_waits || std::ranges::any_of(rows, is_write),
-              fmt::format("Encrypted data from {} to {} got no byte in reply for {}{}{}. {}", who.hosts_text(),
+              format_text("Encrypted data from {} to {} got no byte in reply for {}{}{}. {}", who.hosts_text(),
                           who.servers_text(), all.requests > 1 ? "up to " : "", time_text(all.longest_ns),
                           all.requests > 1 ? ", " + plural(all.requests, "time") : "", waits::others_text(rows)),
               "The first of these TLS records.");
@@ -22,14 +22,14 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "On a TLS connection to a broker that is not decrypted, the server sends no record for {} after the "
               "newest one of the client. If the sizes and times of the connection are those of a consumer, the time "
               "begins after its"
               " usual long poll, and counts only until the end of the connection or of a silence of the whole address. "
               "Waits at one address that are at most {} apart are one line.",
               threshold_text(waits::least_overdue), threshold_text(waits::longest_pause)),
-          fmt::format(
+          format_text(
               "During {} of the waits, the address sent no byte at all for {}. Or the sizes of a connection are those "
               "of a producer.",
               failing_waits, threshold_text(waits::least_overdue))};

@@ -30,7 +30,7 @@ class Watcher final : public Tracker {
     const model::Connection& c = r.connection;
     model::Ref<Path>& path = by_connection_[c];
     if (path == nullptr)
-      path = paths_.get(fmt::format("{} {}", c.server(), c.client_host()), r.at.time_ns, [](Path&) {});
+      path = paths_.get(format_text("{} {}", c.server(), c.client_host()), r.at.time_ns, [](Path&) {});
     if (path == nullptr) return;
     path->seen_ns = r.at.time_ns;
     paths_.edit(*path).segments.add_miss();
@@ -56,7 +56,7 @@ void list(Facts& facts, Lines& lines) {
     if (all.hits < least_losses) continue;
     const Participants who(facts, rows);
     lines.add(who, all.hits >= failing_losses && all.reaches(failing_percent),
-              fmt::format(
+              format_text(
                   "TCP had to recover {} between {} and {}, about {:.0f} % of those sent.",
                   count_text(all.hits, "segment"), who.hosts_text(), who.servers_text(),
                   std::max(100 * static_cast<double>(all.hits) / std::max(static_cast<double>(all.samples), 1.0), 1.0)),
@@ -65,14 +65,14 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "TCP recovers {} segments of Kafka connections. A segment counts if it is retransmitted to a live "
               "receiver after 150 ms without progress or after two duplicate ACKs, or if it arrives at least 1 ms after"
               " later bytes. Recoveries between one host and one server that are at most {} apart count if they are {} "
               "% of the segments. Those that overlap are one line. A connection that is older than the capture counts "
               "once its messages are recognised.",
               least_losses, threshold_text(longest_pause), least_percent),
-          fmt::format("{} segments and {} %.", failing_losses, failing_percent)};
+          format_text("{} segments and {} %.", failing_losses, failing_percent)};
 }
 
 }  // namespace

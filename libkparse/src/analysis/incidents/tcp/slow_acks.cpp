@@ -34,7 +34,7 @@ class Watcher final : public Tracker {
     const model::Connection& c = r.connection;
     model::Ref<Path>& path = by_connection_[c];
     if (path == nullptr)
-      path = paths_.get(fmt::format("{} {}", c.server(), c.client_host()), r.at.time_ns, [](Path&) {});
+      path = paths_.get(format_text("{} {}", c.server(), c.client_host()), r.at.time_ns, [](Path&) {});
     if (path == nullptr) return;
     path->seen_ns = r.at.time_ns;
     const auto subject = [&] {
@@ -64,21 +64,21 @@ void list(Facts& facts, Lines& lines) {
         if (all.subject->number == static_cast<std::int32_t>(Side::server)) std::swap(sender, receiver);
         lines.add(
             who, failure,
-            fmt::format("{} from {} to {} took {} or more, up to {}.", hits_text(rows, "timed TCP acknowledgement"),
+            format_text("{} from {} to {} took {} or more, up to {}.", hits_text(rows, "timed TCP acknowledgement"),
                         sender, receiver, threshold_text(least_ns), time_text(all.longest_ns)),
             "The first slow acknowledgement.");
       });
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "One segment at a time of each connection is timed from the capture point until a packet without data "
               "acknowledges it, unless it is retransmitted. Between one host and one server, in one direction, {} such "
               "times over {} are {} or more, at most {} apart, and {} % of all. Those of one direction that overlap are"
               " one line.",
               least_samples, threshold_text(least_time), threshold_text(levels.line_ns), threshold_text(longest_pause),
               least_percent),
-          fmt::format("The same with {}. It replaces the line for the lower threshold.",
+          format_text("The same with {}. It replaces the line for the lower threshold.",
                       threshold_text(levels.failure_ns))};
 }
 

@@ -23,7 +23,7 @@ std::string ending_of(const model::Connection& c) {
   if (c.info->tls->why() == TlsSealed::plainClient) return "the client sent no TLS";
   if (const auto failure = model::handshake_failure(c)) {
     if (failure->server_silent) return "the server sent no TLS";
-    return fmt::format("the {} sent {}", failure->by_server ? "server" : "client",
+    return format_text("the {} sent {}", failure->by_server ? "server" : "client",
                        failure->alert.empty() ? "a record of the size of an alert" : "the alert " + failure->alert);
   }
   const bool abandoned = c.from_syn && c.closer == c.direction_of(Side::client) && c.opening.flight_count == 2;
@@ -51,19 +51,19 @@ void list(Facts& facts, Lines& lines) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
     lines.add(who, all.connections >= failing_connections,
-              fmt::format("{} from {} to {} ended in the TLS handshake: {}.", plural(all.connections, "connection"),
+              format_text("{} from {} to {} ended in the TLS handshake: {}.", plural(all.connections, "connection"),
                           who.hosts_text(), who.servers_text(), all.subject->name),
               "The first of these connections.");
   }
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "A connection to a Kafka address ends in its TLS handshake: after an alert, because only one side speaks "
               "TLS, or because the client closes after the server's first flight. Those that end alike and are at most "
               "{} apart are one line.",
               threshold_text(longest_pause)),
-          fmt::format("{} connections.", failing_connections)};
+          format_text("{} connections.", failing_connections)};
 }
 
 }  // namespace

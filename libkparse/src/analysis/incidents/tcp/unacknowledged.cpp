@@ -76,7 +76,7 @@ void list(Facts& facts, Lines& lines) {
       if (all.subject->number == static_cast<std::int32_t>(Side::server)) std::swap(sender, receiver);
       const bool is_stuck = signal == &stuck;
       lines.add(who, true,
-                fmt::format("Bytes from {} to {} {} for up to {}, on {}.", sender, receiver,
+                format_text("Bytes from {} to {} {} for up to {}, on {}.", sender, receiver,
                             is_stuck ? "were missing here and unacknowledged" : "were retransmitted again and again",
                             time_text(all.longest_ns), plural(all.connections, "connection")),
                 is_stuck ? "This packet shows that bytes are missing." : "The first retransmission.");
@@ -85,7 +85,7 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
+  return {format_text(
               "TCP retransmits bytes {} after the first retransmission of a series, with the window open. A series ends"
               " when something new is sent or acknowledged. Or the capture lacks bytes, and the receiver sends packets "
               "but has not acknowledged them after {}, when the connection or the capture ends. Those of one server and"

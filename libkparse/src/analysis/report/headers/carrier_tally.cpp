@@ -5,6 +5,8 @@
 #include <bit>
 #include <tuple>
 
+#include "base/support/sort_rows.h"
+
 namespace kparse::analysis::report {
 namespace {
 
@@ -61,7 +63,7 @@ std::vector<CarrierTally::Agreed> CarrierTally::agreed(std::uint64_t records, st
       std::vector<Id> ids;
       std::copy_if(ids_.begin(), ids_.end(), std::back_inserter(ids),
                    [&](const Id& i) { return i.carrier == info.carrier; });
-      std::sort(ids.begin(), ids.end(),
+      sort_rows(ids,
                 [](const Id& x, const Id& y) { return std::tie(y.count, x.id) < std::tie(x.count, y.id); });
       if (ids.size() > most_ids) ids.resize(most_ids);
       a.records = 0;

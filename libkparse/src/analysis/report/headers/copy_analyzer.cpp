@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/support/sort_rows.h"
 #include "kparse/analysis/summary.h"
 #include "kparse/record_walk.h"
 #include "model/network/addresses.h"
@@ -308,7 +309,7 @@ std::vector<HeaderCopies::Route> CopyAnalyzer::resend_routes(const TopicLabels& 
     const auto& [client, host, topic] = key;
     if (!tally.losses.empty()) routes.push_back(tally.route(client, host, labels.label(topic), labels.label(topic)));
   }
-  std::ranges::stable_sort(routes, std::greater(), &HeaderCopies::Route::records);
+  sort_rows(routes, std::greater(), &HeaderCopies::Route::records);
   return routes;
 }
 
@@ -333,7 +334,7 @@ void CopyAnalyzer::snapshot(Summary& summary) const {
     if (!tally.proves_copying() || tally.records == 0) continue;
     result.routes.push_back(tally.route(client, host, labels.label(from), labels.label(to)));
   }
-  std::ranges::stable_sort(result.routes, std::greater(), &HeaderCopies::Route::records);
+  sort_rows(result.routes, std::greater(), &HeaderCopies::Route::records);
 }
 
 }  // namespace kparse::analysis::report

@@ -3,16 +3,14 @@
 #include <algorithm>
 #include <utility>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
-#include "analysis/render/sort_rows.h"
 #include "analysis/report/headers/filler_records.h"
 #include "analysis/report/headers/header_use.h"
 #include "analysis/report/headers/section_fates.h"
 #include "analysis/report/missing_records.h"
 #include "analysis/report/text_parts.h"
 #include "base/support/ascii.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "protocol/dump/record_match.h"
 
 namespace kparse::analysis::report {
@@ -25,13 +23,13 @@ constexpr std::size_t most_listed_topics = 20, most_listed_clients = 8, most_lis
 /// A dead letter has about ten headers of one convention, which fill a screen. Trace and event headers are fewer.
 constexpr std::size_t least_grouped_headers = 8;
 
-std::string client_on_host(const TopicClientRow& row) { return fmt::format("{} ({})", shown(row.client), row.host); }
+std::string client_on_host(const TopicClientRow& row) { return format_text("{} ({})", shown(row.client), row.host); }
 
 std::string header_name_shown(std::string_view name) { return name.empty() ? "\"\"" : shown(name, 60); }
 
 std::string part_of_records(std::uint64_t part, std::uint64_t all) {
-  if (part == all) return all == 1 ? "its one record" : fmt::format("all its {}", plural(all, "record"));
-  return fmt::format("{} of its {}", human_count(part), plural(all, "record"));
+  if (part == all) return all == 1 ? "its one record" : format_text("all its {}", plural(all, "record"));
+  return format_text("{} of its {}", human_count(part), plural(all, "record"));
 }
 
 /// The names of the entries that are not 0.
@@ -40,7 +38,7 @@ std::string used_names(const std::array<std::uint64_t, size>& counts, const Name
   std::vector<std::string_view> used;
   for (std::size_t i = 0; i < size; ++i)
     if (counts[i] > 0) used.push_back(name(i));
-  return fmt::format("{}", fmt::join(used, "/"));
+  return join_text(used, "/");
 }
 
 std::string codecs_used(const TopicClientRow& row) {
@@ -55,20 +53,20 @@ std::string acks_used(const TopicClientRow& row) {
 std::string sizes_shown(const ClientHeaderRow& header) {
   if (header.count == header.nulls) return std::string(none);
   if (header.min_size == header.max_size) return human_bytes(header.min_size);
-  return fmt::format("{} to {}", human_bytes(header.min_size), human_bytes(header.max_size));
+  return format_text("{} to {}", human_bytes(header.min_size), human_bytes(header.max_size));
 }
 
 std::string odd_values(const ClientHeaderRow& header) {
   std::vector<std::string> words;
   for (const auto& [count, what] : {std::pair(header.nulls, "null"), std::pair(header.repeats, "repeated"),
                                     std::pair(header.malformed, "malformed")})
-    if (count > 0) words.push_back(fmt::format("{} {}", human_count(count), what));
-  return words.empty() ? "" : styled(Style::yellow, fmt::format("{}", fmt::join(words, ", ")));
+    if (count > 0) words.push_back(format_text("{} {}", human_count(count), what));
+  return words.empty() ? "" : styled(Style::yellow, join_text(words, ", "));
 }
 
 std::string packet_cell(const Report& report, const Stamp& at) {
   const std::string number = human_count(at.packet);
-  return report.summary.inputs.size() > 1 ? fmt::format("{} of {}", number, capture_shown(report, at)) : number;
+  return report.summary.inputs.size() > 1 ? format_text("{} of {}", number, capture_shown(report, at)) : number;
 }
 
 /// Keeps only the first of many headers that have one convention, one share and no odd values. Returns for each
@@ -111,10 +109,10 @@ void add_client_rows(Table& table, const Report& report, const ClientUse& client
                odd_values(*header)});
     if (grouped.contains(header))
       table.row(
-          {"", "", fmt::format("… {} more (see --all)", human_count(grouped.at(header))), part, shown(convention, 40)});
+          {"", "", format_text("… {} more (see --all)", human_count(grouped.at(header))), part, shown(convention, 40)});
   }
   if (most < headers.size())
-    table.row({"", "", fmt::format("… {} more (see --all)", human_count(headers.size() - most))});
+    table.row({"", "", format_text("… {} more (see --all)", human_count(headers.size() - most))});
 }
 
 std::vector<const ClientUse*> busiest_clients(const TopicUse& topic, Copy copy) {
@@ -158,10 +156,10 @@ void compose_topic_use(Page& page, const Report& report, const TopicUse& topic, 
   std::vector<std::string> counts;
   for (const Copy copy : {Copy::produced, Copy::fetched, Copy::replicated})
     if (topic.sum(copy).records > 0)
-      counts.push_back(fmt::format("{} {}", human_count(topic.sum(copy).records), name_of(copy)));
+      counts.push_back(format_text("{} {}", human_count(topic.sum(copy).records), name_of(copy)));
   const TopicClientRow& main = topic.sum(topic.main_copy());
   title(page, shown(topic.label.shown()),
-        fmt::format("{}; headers are {} of the {} bytes, uncompressed", fmt::join(counts, ", "),
+        format_text("{}; headers are {} of the {} bytes, uncompressed", join_text(counts, ", "),
                     share(main.header_bytes, std::max<std::uint64_t>(main.record_bytes, 1)), name_of(main.copy)));
   compose_copies(page, report, topic, Copy::produced, filler);
   compose_copies(page, report, topic, Copy::fetched, filler);
@@ -182,7 +180,7 @@ std::multimap<std::string, std::string> embedded_header_sentences(const Report& 
       if (!is_shown) continue;
       sentences.emplace(
           topic.label.shown(),
-          fmt::format("{}: {} of the records carry headers in their value ({}); see kparse records --recognise.",
+          format_text("{}: {} of the records carry headers in their value ({}); see kparse records --recognise.",
                       shown(topic.label.shown()), share(values, topic.row.records()), info_of(convention).title));
     }
   }
@@ -198,7 +196,7 @@ std::vector<std::string> value_sentences(const Report& report) {
       for (const auto& [header_name, header] : client.headers)
         if (header.malformed > 0) malformed.insert(header_name_shown(header_name));
     if (!malformed.empty())
-      sentences.push_back(fmt::format("{}: some values of {} are malformed.", shown(name),
+      sentences.push_back(format_text("{}: some values of {} are malformed.", shown(name),
                                       listed({malformed.begin(), malformed.end()}, 8)));
   }
   for (auto& [topic, sentence] : embedded_header_sentences(report)) sentences.push_back(std::move(sentence));
@@ -211,11 +209,11 @@ std::string checked_records(const RequiredHeader& required) {
   std::uint64_t total = 0;
   for (const Copy copy : {Copy::produced, Copy::fetched, Copy::replicated}) {
     const std::uint64_t records = required.first_copies.at(static_cast<std::size_t>(copy));
-    if (records > 0) counts.push_back(fmt::format("{} {}", human_count(records), name_of(copy)));
+    if (records > 0) counts.push_back(format_text("{} {}", human_count(records), name_of(copy)));
     total += records;
   }
-  return total == 1 ? fmt::format("the {} record", counts.front())
-                    : fmt::format("all {} records", fmt::join(counts, " and "));
+  return total == 1 ? format_text("the {} record", counts.front())
+                    : format_text("all {} records", join_text(counts, " and "));
 }
 
 /// Breaks lines with a backslash, so that the command can be copied from a terminal.
@@ -237,12 +235,12 @@ void compose_shell_command(Page& page, const std::vector<std::string>& words, st
 void compose_required(Page& page, const Report& report, const RequiredHeader& required, const RenderOptions& options) {
   const std::string name = header_name_shown(required.name);
   if (required.lacks.empty() && required.doubt.empty())
-    return page.line(0, Style::green, fmt::format("Required header {}: in {}.", name, checked_records(required)));
+    return page.line(0, Style::green, format_text("Required header {}: in {}.", name, checked_records(required)));
   if (required.lacks.empty())
-    return page.line(0, Style::yellow, fmt::format("Required header {}: inconclusive: {}.", name, required.doubt));
+    return page.line(0, Style::yellow, format_text("Required header {}: inconclusive: {}.", name, required.doubt));
   std::uint64_t records = 0;
   for (const RequiredHeader::Lack& lack : required.lacks) records += lack.records;
-  page.line(0, Style::red, fmt::format("Required header {}: missing from {}.", name, plural(records, "record")));
+  page.line(0, Style::red, format_text("Required header {}: missing from {}.", name, plural(records, "record")));
   const std::size_t most = std::min(required.lacks.size(), report.rows_shown(most_listed_notes));
   for (const RequiredHeader::Lack& lack : std::span(required.lacks).first(most))
     page.paragraph(sentence_of(required, lack), 4, "  - ");
@@ -251,10 +249,10 @@ void compose_required(Page& page, const Report& report, const RequiredHeader& re
     page.line(2, Style::yellow, "The comma is part of the name. For several headers, repeat --require.");
   for (const NamedHeader& seen : report.headers)
     if (seen.name != required.name && equal_ignoring_case(seen.name, required.name))
-      page.line(2, Style::yellow, fmt::format("Names are case-sensitive, and some records have {}.", shown(seen.name)));
+      page.line(2, Style::yellow, format_text("Names are case-sensitive, and some records have {}.", shown(seen.name)));
   if (!has_header_value(required.name) && required.name.find(':') != std::string::npos)
     page.line(2, Style::yellow, "The colon is part of the name. For a value, write NAME=VALUE.");
-  if (!required.doubt.empty()) page.line(2, Style::yellow, fmt::format("There may be more: {}.", required.doubt));
+  if (!required.doubt.empty()) page.line(2, Style::yellow, format_text("There may be more: {}.", required.doubt));
   const MissingRecords missing = missing_records(report, required, options);
   page.line(2, Style::dim, missing.introduction);
   for (const auto& command : missing.commands) compose_shell_command(page, command, options.width);
@@ -274,31 +272,31 @@ bool compose_verdicts(Page& page, const Report& report, const RenderOptions& opt
 
 std::string sentence_of(const Report& report, const HeaderNote& note) {
   if (note.idle_client != nullptr)
-    return fmt::format("{} uses {} v{}, which cannot carry headers.", shown(note.idle_client->identity.name),
+    return format_text("{} uses {} v{}, which cannot carry headers.", shown(note.idle_client->identity.name),
                        api_name(key_of(note.idle_api)), version_of(note.idle_api));
   std::vector<std::string> names;
   names.reserve(note.names.size());
   for (const std::string& name : note.names) names.push_back(header_name_shown(name));
   const std::string topic = shown(note.topic->label.shown());
-  const std::string where = note.packet.packet != 0 ? fmt::format(" ({})", place(report, note.packet)) : "";
+  const std::string where = note.packet.packet != 0 ? format_text(" ({})", place(report, note.packet)) : "";
   if (note.client == nullptr)
-    return fmt::format("{}: these names differ only in case: {}{}.", topic, listed(names, 8), where);
+    return format_text("{}: these names differ only in case: {}{}.", topic, listed(names, 8), where);
   const TopicClientRow& row = note.client->row;
   const std::string who = client_on_host(row), records = part_of_records(note.records, row.records);
   const bool produced = row.copy == Copy::produced;
   if (note.kind == "omitted")
-    return fmt::format("{}: {} omits {} from {}, unlike another producer{}.", topic, who, listed(names, 8), records,
+    return format_text("{}: {} omits {} from {}, unlike another producer{}.", topic, who, listed(names, 8), records,
                        where);
   const std::string how = note.kind == "oldVersion"
-                              ? fmt::format("with {} v{}", produced ? "Produce" : "Fetch", row.old_version)
+                              ? format_text("with {} v{}", produced ? "Produce" : "Fetch", row.old_version)
                               : "in message format 0 or 1";
-  return fmt::format("{}: {} {} {} {}, which cannot carry headers{}.", topic, who, produced ? "sent" : "got", records,
+  return format_text("{}: {} {} {} {}, which cannot carry headers{}.", topic, who, produced ? "sent" : "got", records,
                      how, where);
 }
 
 std::string sentence_of(const RequiredHeader& required, const RequiredHeader::Lack& lack) {
   const TopicClientRow& row = lack.client->row;
-  return fmt::format("{}: {} {} {} without {}.", shown(lack.topic->label.shown()), client_on_host(row),
+  return format_text("{}: {} {} {} without {}.", shown(lack.topic->label.shown()), client_on_host(row),
                      name_of(row.copy), part_of_records(lack.records, row.records), header_name_shown(required.name));
 }
 
@@ -379,7 +377,7 @@ std::vector<std::string> producer_phrases(const TopicUse& topic) {
   std::vector<std::string> phrases;
   phrases.reserve(producers.size());
   for (const TopicClientRow& row : producers)
-    phrases.push_back(fmt::format("{} ({}, {}, {}, acks={})", shown(row.client), plural(row.records, "record"),
+    phrases.push_back(format_text("{} ({}, {}, {}, acks={})", shown(row.client), plural(row.records, "record"),
                                   human_bytes(row.bytes), codecs_used(row), acks_used(row)));
   return phrases;
 }

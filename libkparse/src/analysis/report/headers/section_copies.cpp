@@ -3,9 +3,8 @@
 #include <algorithm>
 #include <span>
 
-#include <fmt/format.h>
-
 #include "analysis/report/text_parts.h"
+#include "base/support/format.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -13,7 +12,7 @@ namespace {
 constexpr std::size_t most_listed_routes = 10, most_listed_losses = 8;  // Without --all.
 
 std::string copier_shown(const HeaderCopies::Route& route) {
-  return fmt::format("{} ({})", shown(route.client), route.host);
+  return format_text("{} ({})", shown(route.client), route.host);
 }
 
 /// "drops a, b (12 records)", or "" if there is no loss of this kind.
@@ -23,7 +22,7 @@ std::string losses_phrase(const Report& report, const HeaderCopies::Route& route
     if (loss.renamed_to.empty() == renamed) continue;
     std::string& name = names.emplace_back(loss.name.empty() ? "\"\"" : shown(loss.name, 60));
     if (renamed) name += " to " + shown(loss.renamed_to, 60);
-    if (loss.records < route.records) name += fmt::format(" ({})", plural(loss.records, "record"));
+    if (loss.records < route.records) name += format_text(" ({})", plural(loss.records, "record"));
   }
   if (names.empty()) return {};
   return (renamed ? "renames " : "drops ") + listed(names, report.rows_shown(most_listed_losses));
@@ -33,9 +32,9 @@ std::string route_sentence(const Report& report, const HeaderCopies::Route& rout
   const std::string drops = losses_phrase(report, route, false), renames = losses_phrase(report, route, true);
   const HeaderCopies::Loss& example = route.losses.front();
   const std::string records = plural(route.records, "record");
-  const std::string action = resend ? fmt::format("resends {} that the broker had refused or not confirmed", records)
-                                    : fmt::format("copies {} from {}", records, shown(route.from.shown()));
-  return fmt::format("{}: {} {}, and {}{}{} ({} in {}, {} in {}).{}", shown(route.to.shown()), copier_shown(route),
+  const std::string action = resend ? format_text("resends {} that the broker had refused or not confirmed", records)
+                                    : format_text("copies {} from {}", records, shown(route.from.shown()));
+  return format_text("{}: {} {}, and {}{}{} ({} in {}, {} in {}).{}", shown(route.to.shown()), copier_shown(route),
                      action, drops, drops.empty() || renames.empty() ? "" : "; it ", renames, resend ? "sent" : "read",
                      place(report, example.read), resend ? "resent" : "written", place(report, example.written),
                      route.old_format > 0 ? " It writes message format 0 or 1, which cannot carry headers." : "");
@@ -111,11 +110,11 @@ void text_copies(Page& page, const Report& report) {
   and_more(page, most, copies.routes.size(), "routes");
   if (copies.unproven > 0)
     page.paragraph(
-        fmt::format("{} lacked a header of an equal record that the same host had read, but nothing proves a copy.",
+        format_text("{} lacked a header of an equal record that the same host had read, but nothing proves a copy.",
                     plural(copies.unproven, "produced record")),
         2, "  ");
   if (!copies.not_compared.empty())
-    page.line(2, Style::yellow, fmt::format("Not compared: {}.", shown(copies.not_compared)));
+    page.line(2, Style::yellow, format_text("Not compared: {}.", shown(copies.not_compared)));
   if (!copies.limits.empty())
     page.line(2, Style::yellow, "A limit was reached, so copies or lost headers may be missing.");
 }

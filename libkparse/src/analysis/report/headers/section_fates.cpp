@@ -5,11 +5,9 @@
 #include <functional>
 #include <span>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
-#include "analysis/render/sort_rows.h"
 #include "analysis/report/text_parts.h"
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -38,8 +36,8 @@ std::string fates_phrase(const ClientFates& client) {
   std::vector<std::string> parts;
   for (const Fate fate : all_fates)
     if (const std::uint64_t records = records_with(client, fate); records > 0)
-      parts.push_back(fmt::format("{} {}", human_count(records), kparse::name_of(fate)));
-  return fmt::format("{}", fmt::join(parts, ", "));
+      parts.push_back(format_text("{} {}", human_count(records), kparse::name_of(fate)));
+  return join_text(parts, ", ");
 }
 
 }  // namespace
@@ -49,7 +47,7 @@ std::string fates_sentence(const Report& report) {
   for (const ClientFates& client : fates_in(report))
     std::ranges::transform(sum.records, client.records, sum.records.begin(), std::plus());
   if (not_counting(sum) == 0) return {};
-  return fmt::format("The figures include every copy of a record, whatever its fate: {}", fates_phrase(sum));
+  return format_text("The figures include every copy of a record, whatever its fate: {}", fates_phrase(sum));
 }
 
 void text_fates(Page& page, const Report& report, bool by_client) {
@@ -65,7 +63,7 @@ void text_fates(Page& page, const Report& report, bool by_client) {
   const std::size_t most = std::min(clients.size(), report.rows_shown(most_listed_fates));
   Table table({{"Client"}, key_column("topic"), {"copy"}, text_column("fates")});
   for (const ClientFates* client : std::span(clients).first(most))
-    table.row({fmt::format("{} ({})", shown(client->client), client->host), shown(client->topic.shown()),
+    table.row({format_text("{} ({})", shown(client->client), client->host), shown(client->topic.shown()),
                std::string(name_of(client->copy)), fates_phrase(*client)});
   page.table(table);
   and_more(page, most, clients.size(), "clients with copies that do not count");

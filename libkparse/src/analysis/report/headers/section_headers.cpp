@@ -1,21 +1,20 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include <fmt/format.h>
-
+#include "base/support/format.h"
+#include "base/support/sort_rows.h"
 #include "kparse/carriers.h"
 #include "analysis/render/human.h"
 #include "analysis/report/headers/filler_records.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
-#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::report {
 namespace {
 
 std::string name_shown(const NamedHeader& h) {
   if (h.name.empty()) return "\"\"";
-  if (!h.registered.empty()) return fmt::format("{} ({})", h.name, shown(h.registered));
+  if (!h.registered.empty()) return format_text("{} ({})", h.name, shown(h.registered));
   return shown(h.name);
 }
 
@@ -50,11 +49,11 @@ std::vector<std::string> words(std::vector<const NamedHeader*> headers, std::uin
         ++hidden;
       }
     }
-    if (hidden > 0) names += fmt::format(" and {} more (see --all)", hidden);
+    if (hidden > 0) names += format_text(" and {} more (see --all)", hidden);
     std::string word = names + " " + readable_share(h.records, records, filler) + std::string(of_what) +
                        (r.redacted ? "" : validity(h));
-    if (!of.empty() && h.name != "traceparent") word += fmt::format(" ({})", of);
-    if (h.nulls > 0) word += fmt::format(", {}", plural(h.nulls, "null value"));
+    if (!of.empty() && h.name != "traceparent") word += format_text(" ({})", of);
+    if (h.nulls > 0) word += format_text(", {}", plural(h.nulls, "null value"));
     out.push_back(std::move(word));
   }
   return out;
@@ -96,7 +95,7 @@ std::vector<std::string> words(const NamedTopic& topic, const std::vector<NamedH
   std::vector<std::string> line;
   std::set<std::string_view> listed;
   for (const Copy copy : {Copy::produced, Copy::fetched, Copy::replicated}) {
-    const std::string of_what = copy == use->second.main_copy() ? "" : fmt::format(" of {}", name_of(copy));
+    const std::string of_what = copy == use->second.main_copy() ? "" : format_text(" of {}", name_of(copy));
     for (std::string& word : words(headers_of_copies(use->second, copy, headers, listed), use->second.sum(copy).records,
                                    of_what, r, filler.of(use->second, copy)))
       line.push_back(std::move(word));
@@ -110,7 +109,7 @@ std::string share(std::uint64_t n, std::uint64_t records) {
   if (records == 0 || n > records) return "×" + human_count(n);
   if (n == records) return "100 %";
   const double percent = 100.0 * static_cast<double>(n) / static_cast<double>(records);
-  return percent < 0.1 ? "< 0.1 %" : fmt::format("{:.1f} %", std::min(percent, 99.9));
+  return percent < 0.1 ? "< 0.1 %" : format_text("{:.1f} %", std::min(percent, 99.9));
 }
 
 std::string readable_share(std::uint64_t part, std::uint64_t records, Filler filler) {
@@ -170,7 +169,7 @@ void text_headers(Page& page, const Report& r) {
     if (line.size() > most_words) {
       const std::size_t more = line.size() - most_words;
       line.resize(most_words);
-      line.push_back(fmt::format("{} more (see --all)", human_count(more)));
+      line.push_back(format_text("{} more (see --all)", human_count(more)));
     }
     // Topics with the same headers share a line.
     constexpr std::size_t widest_label = 50;

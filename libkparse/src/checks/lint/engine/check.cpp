@@ -6,6 +6,7 @@
 #include <iterator>
 #include <ostream>
 
+#include "base/support/sort_rows.h"
 #include "checks/lint/engine/checker.h"
 #include "kparse/api_key.h"
 #include "stream/frame/fit.h"
@@ -63,7 +64,7 @@ std::vector<Finding> check_exchange(Bytes request, Bytes response, const LintOpt
   std::vector<Finding> findings;
   for (std::vector<Finding>& list : lint::Checker(options).messages(messages))
     std::ranges::move(list, std::back_inserter(findings));
-  std::ranges::stable_sort(findings, std::greater{}, &Finding::severity);
+  sort_rows(findings, std::greater{}, &Finding::severity);
   return faults_among(std::move(findings));
 }
 

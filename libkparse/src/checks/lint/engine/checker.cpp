@@ -6,6 +6,7 @@
 #include <functional>
 #include <map>
 
+#include "base/support/sort_rows.h"
 #include "base/wire/batch_header.h"
 #include "checks/lint/engine/engine.h"
 #include "checks/lint/engine/strictness.h"
@@ -303,7 +304,7 @@ std::vector<std::vector<Finding>> Playback::finish() {
     std::vector<Finding>& list = lists.emplace_back();
     for (const Finding& finding : message.findings)
       if (finding.severity() >= Severity::warning && !is_superseded(finding, message)) list.push_back(finding);
-    std::ranges::stable_sort(list, std::greater{}, &Finding::severity);
+    sort_rows(list, std::greater{}, &Finding::severity);
   }
   return lists;
 }

@@ -6,6 +6,7 @@
 
 #include "checks/lint/engine/engine.h"
 
+#include "base/support/sort_rows.h"
 #include "checks/lint/engine/injected.h"
 #include "checks/lint/engine/tallies.h"
 #include "kparse/api_key.h"
@@ -52,6 +53,40 @@ bool name_filler(std::string& sentence) {
 
 }  // namespace
 
+Engine::Engine(model::Model& m, const LintOptions& o, FindingListener* listener, Needs available)
+    : Desk(m),
+      options_(o),
+      listener_(listener),
+      message_trust_(*this, available),
+      findings_(max_findings()),
+      compaction_(*this),
+      body_pass_(body_rules_),
+      record_pass_(rules_, o, *this) {
+  diagnoses_ = &mistakes_;
+  trust_ = &message_trust_;
+  for (const std::string& t : o.compacted) compaction_.add(t);
+  for (const int n : calling_order()) {
+    const RuleEntry& e = *entries()[static_cast<std::size_t>(n)];
+    if (e.needs > available) continue;
+    const bool selected = chosen(o, e.info.id);
+    if (!selected && !mistakes_.watches(n, o)) continue;
+    Loaded& l = loaded_[static_cast<std::size_t>(n)];
+    l.options = values_of(o, e.info);
+    l.rule = e.make(*this, e.info, l.options.data());
+    l.rule->set_number(n);
+    if (selected) mistakes_.select(n);
+    rules_.add(*l.rule, e.hooks, o.short_cuts);
+    for (const std::string_view id : e.info.instead)
+      if (const int other = rule_number(id); other >= 0) l.instead.set(static_cast<std::size_t>(other));
+  }
+  record_pass_.set_crc_rule(loaded_[static_cast<std::size_t>(rule_number("KP-CRC"))].rule.get());
+  body_rules_ = {list(Hook::on_note), list(Hook::on_unknown_tag), list(Hook::on_overlong)};
+  wants_ = wanted_events();
+  m.events().add(*this);
+}
+
+Engine::~Engine() = default;
+
 bool Engine::opens_records() const noexcept { return rules_.any(record_hooks); }
 
 RecordListener* Engine::record_listener() noexcept {
@@ -71,7 +106,7 @@ std::vector<LintLimit> Engine::limits() const {
   if (const std::uint64_t cut = diagnoses_->diagnoser().cut_short(); cut > 0)
     all.push_back({"KP-ENCODING", "search steps", diagnose::Diagnoser::steps_of_message, cut});
   if (const LintLimit batches = record_pass_.skipped_batches(); batches.left_out > 0) all.push_back(batches);
-  std::ranges::sort(all, {}, [](const LintLimit& l) { return std::tuple(l.rule, l.what); });
+  sort_rows(all, {}, [](const LintLimit& l) { return std::tuple(l.rule, l.what); });
   return all;
 }
 

@@ -31,37 +31,8 @@ struct Engine final : Observer, Desk {
     std::bitset<max_rules> instead;  ///< RuleInfo::instead, as numbers
   };
 
-  Engine(model::Model& m, const LintOptions& o, FindingListener* listener, Needs available = Needs::packets)
-      : Desk(m),
-        options_(o),
-        listener_(listener),
-        message_trust_(*this, available),
-        findings_(max_findings()),
-        compaction_(*this),
-        body_pass_(body_rules_),
-        record_pass_(rules_, o, *this) {
-    diagnoses_ = &mistakes_;
-    trust_ = &message_trust_;
-    for (const std::string& t : o.compacted) compaction_.add(t);
-    for (const int n : calling_order()) {
-      const RuleEntry& e = *entries()[static_cast<std::size_t>(n)];
-      if (e.needs > available) continue;
-      const bool selected = chosen(o, e.info.id);
-      if (!selected && !mistakes_.watches(n, o)) continue;
-      Loaded& l = loaded_[static_cast<std::size_t>(n)];
-      l.options = values_of(o, e.info);
-      l.rule = e.make(*this, e.info, l.options.data());
-      l.rule->set_number(n);
-      if (selected) mistakes_.select(n);
-      rules_.add(*l.rule, e.hooks, o.short_cuts);
-      for (const std::string_view id : e.info.instead)
-        if (const int other = rule_number(id); other >= 0) l.instead.set(static_cast<std::size_t>(other));
-    }
-    record_pass_.set_crc_rule(loaded_[static_cast<std::size_t>(rule_number("KP-CRC"))].rule.get());
-    body_rules_ = {list(Hook::on_note), list(Hook::on_unknown_tag), list(Hook::on_overlong)};
-    wants_ = wanted_events();
-    m.events().add(*this);
-  }
+  Engine(model::Model& m, const LintOptions& o, FindingListener* listener, Needs available = Needs::packets);
+  ~Engine() override;
 
   // As in Linter.
   [[nodiscard]] bool opens_records() const noexcept;

@@ -7,6 +7,7 @@
 #include <set>
 #include <tuple>
 
+#include "base/support/sort_rows.h"
 #include "kparse/convert.h"
 #include "checks/lint/responses/guarantee_tables.h"
 #include "checks/lint/engine/keys.h"
@@ -336,7 +337,7 @@ std::vector<Finding> FindingTable::take(bool two_clocks) {
   rows_ = std::vector<Row>();  // clear() would keep the memory while the report is written
   recent_ = {};
   drop_fetched_copies(all);
-  std::ranges::stable_sort(all, [](const Finding& a, const Finding& b) {
+  sort_rows(all, [](const Finding& a, const Finding& b) {
     if (a.severity() != b.severity()) return a.severity() > b.severity();
     if (a.places.front() != b.places.front()) return before(a.places.front(), b.places.front());
     return std::tie(a.rule->id, a.message) < std::tie(b.rule->id, b.message);
@@ -351,7 +352,7 @@ namespace kparse {
 std::vector<Finding> merge_findings(std::vector<Finding> findings, const Cluster& cluster) {
   std::unordered_map<std::string, std::string_view> names;
   cluster.each_topic([&](const auto& id, const std::string& name) { names.emplace(uuid_text(id.data()), name); });
-  std::ranges::stable_sort(findings, lint::before, [](const Finding& f) { return f.places.front(); });
+  sort_rows(findings, lint::before, [](const Finding& f) { return f.places.front(); });
   const auto table = std::make_unique<lint::FindingTable>(findings.size());
   for (Finding& f : findings) {
     if (const auto named = names.find(f.topic); named != names.end()) {

@@ -353,7 +353,7 @@ struct RuleEntry {
 
 template <class R>
 std::unique_ptr<Rule> make_rule(Desk& desk, const RuleInfo& info, const double* options) {
-  return std::make_unique<R>(desk, info, options);
+  return std::unique_ptr<Rule>(new R(desk, info, options));  // A std::unique_ptr for each R is slow to compile.
 }
 
 #define KPARSE_RULE(Class, needs, ...)                                                                              \

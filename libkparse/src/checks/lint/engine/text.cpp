@@ -12,6 +12,19 @@
 
 namespace kparse::lint {
 
+Text::Text() noexcept = default;
+Text::Text(const Text&) = default;
+Text::Text(Text&&) noexcept = default;
+Text& Text::operator=(const Text&) = default;
+Text& Text::operator=(Text&&) noexcept = default;
+Text::~Text() = default;
+
+Text& Text::operator<<(std::string_view s) { return text_ += s, *this; }
+Text& Text::operator<<(const char* s) { return text_ += s, *this; }
+Text& Text::add_integer(std::int64_t n) { return text_ += std::to_string(n), *this; }
+Text& Text::add_integer(std::uint64_t n) { return text_ += std::to_string(n), *this; }
+Text& Text::operator<<(const Counted& c) { return *this << c.count << " " << (c.count == 1 ? c.one : c.many); }
+
 Text& Text::operator<<(const Quoted& q) {
   const std::string_view shown = q.text.substr(0, q.most);
   for (const char c : shown) {

@@ -51,12 +51,20 @@ struct Counted {
 
 class Text {
  public:
+  Text() noexcept;
+  Text(const Text&);
+  Text(Text&&) noexcept;
+  Text& operator=(const Text&);
+  Text& operator=(Text&&) noexcept;
+  ~Text();
+
   /// Trusted text: literals, names of the protocol. What comes from the wire goes through Quoted or Content.
-  Text& operator<<(std::string_view s) { return text_ += s, *this; }
-  Text& operator<<(const char* s) { return text_ += s, *this; }
+  Text& operator<<(std::string_view s);
+  Text& operator<<(const char* s);
   template <std::integral I>
   Text& operator<<(I n) {
-    return text_ += std::to_string(n), *this;
+    if constexpr (std::signed_integral<I>) return add_integer(std::int64_t{n});
+    else return add_integer(std::uint64_t{n});
   }
   Text& operator<<(const Quoted&);
   Text& operator<<(const Hex&);
@@ -64,7 +72,7 @@ class Text {
   Text& operator<<(const HexContent&);
   Text& operator<<(const Text&);
   Text& operator<<(const Decimal&);
-  Text& operator<<(const Counted& c) { return *this << c.count << " " << (c.count == 1 ? c.one : c.many); }
+  Text& operator<<(const Counted& c);
 
   [[nodiscard]] bool empty() const noexcept { return text_.empty(); }
   [[nodiscard]] bool has_content() const noexcept { return !contents_.empty(); }
@@ -79,6 +87,9 @@ class Text {
     std::size_t begin = 0, end = 0;
     std::string otherwise;
   };
+
+  Text& add_integer(std::int64_t n);
+  Text& add_integer(std::uint64_t n);
 
   std::string text_;
   std::vector<Span> contents_;

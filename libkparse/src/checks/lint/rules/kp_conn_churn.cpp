@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "base/support/sort_rows.h"
 #include "checks/lint/engine/keys.h"
 #include "checks/lint/engine/rule.h"
 #include "checks/lint/text/telling.h"
@@ -55,7 +56,7 @@ class Churn final : public Rule {
   };
 
   void judge(Opened& o) {
-    std::ranges::sort(o.at, {}, &Once::time_ns);
+    sort_rows(o.at, {}, &Once::time_ns);
     std::size_t from = 0, best = 0, best_from = 0;
     for (std::size_t to = 0; to < o.at.size(); ++to) {
       while (o.at[to].time_ns - o.at[from].time_ns >= minute) ++from;

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "base/support/sort_rows.h"
 #include "checks/lint/engine/keys.h"
 #include "checks/lint/text/telling.h"
 #include "model/core/explanation.h"
@@ -34,7 +35,7 @@ class ConnClosed final : public Rule {
   void on_finish(const Stamp& /*end*/) override {
     std::vector<Closes*> all;
     for (auto& [key, closes] : closes_) all.push_back(&closes);
-    std::ranges::sort(all, {}, [](const Closes* closes) { return closes->first.conversation; });
+    sort_rows(all, {}, [](const Closes* closes) { return closes->first.conversation; });
     for (Closes* const closes : all) report(*closes);
   }
 

@@ -4,6 +4,7 @@
 #include <tuple>
 #include <vector>
 
+#include "base/support/sort_rows.h"
 #include "checks/lint/engine/keys.h"
 #include "checks/lint/engine/rule.h"
 #include "model/error_code.h"
@@ -48,7 +49,7 @@ class JoinGhost final : public Rule {
     std::vector<Handed> handed;
     issued_.each([&](const model::Member&, Handed& h) { handed.push_back(std::move(h)); });
     // Those of one client and group side by side, in order of time.
-    std::ranges::sort(handed, [](const Handed& a, const Handed& b) {
+    sort_rows(handed, [](const Handed& a, const Handed& b) {
       return std::tie(a.client, a.group, a.who.at.time_ns) < std::tie(b.client, b.group, b.who.at.time_ns);
     });
     for (std::size_t i = 0; i < handed.size(); ++i) {

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/support/sort_rows.h"
 #include "checks/lint/engine/keys.h"
 #include "checks/lint/errors/broker_messages.h"
 #include "checks/lint/text/subject.h"
@@ -33,7 +34,7 @@ class LeaderDenies final : public Rule {
     runs_.each([&](const model::Partition& /*partition*/, Run& run) {
       if (run.seconds >= min_unresolved_s) unresolved.push_back(&run);
     });
-    std::ranges::sort(unresolved, {}, [](const Run* run) { return std::pair(run->first.at.time_ns, run->partition); });
+    sort_rows(unresolved, {}, [](const Run* run) { return std::pair(run->first.at.time_ns, run->partition); });
     for (Run* const run : unresolved) report(*run);
   }
 

@@ -4,6 +4,7 @@
 #include <bit>
 #include <vector>
 
+#include "base/support/sort_rows.h"
 #include "checks/lint/connections/latency.h"
 
 namespace kparse::lint::kp_slow_outlier {
@@ -74,7 +75,7 @@ class Outlier final : public LatencyRule {
     for (auto& [key, k] : kinds_) {
       if (static_cast<double>(k.times.count()) < option(1)) continue;
       const double p99 = k.times.p99_ms();
-      std::ranges::sort(k.slowest, [](const Once& a, const Once& b) { return a.ms > b.ms; });
+      sort_rows(k.slowest, [](const Once& a, const Once& b) { return a.ms > b.ms; });
       for (const Once& o : k.slowest) {
         if (o.ms <= p99 * option(0)) break;
         const std::string what = api_text(k.api, key);

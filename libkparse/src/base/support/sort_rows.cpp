@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/render/sort_rows.h"
 
 #include <algorithm>
 #include <numeric>
 
-namespace kparse::analysis {
+#include "base/support/sort_rows.h"
+
+namespace kparse {
 
 void sort_positions(std::size_t count, void* context, bool (*less)(void*, std::size_t, std::size_t),
                     void (*swap)(void*, std::size_t, std::size_t)) {
@@ -20,4 +21,4 @@ void sort_positions(std::size_t count, void* context, bool (*less)(void*, std::s
   }
 }
 
-}  // namespace kparse::analysis
+}  // namespace kparse

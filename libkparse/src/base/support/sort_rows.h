@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-namespace kparse::analysis {
+namespace kparse {
 
 /// Sorts `count` items that are known only by their positions. It calls `swap` only after the last comparison.
 void sort_positions(std::size_t count, void* context, bool (*less)(void*, std::size_t, std::size_t),
@@ -34,4 +34,4 @@ void sort_rows(std::vector<Row>& rows, Less less = {}, Key key = {}) {
       });
 }
 
-}  // namespace kparse::analysis
+}  // namespace kparse

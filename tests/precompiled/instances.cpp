@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: MIT
+// The templates that common.h declares as extern.
+#include <cstdint>
+#include <string>
+#include <vector>
+
+template class std::basic_string<char>;
+template class std::vector<std::string>;
+template class std::vector<std::uint8_t>;
