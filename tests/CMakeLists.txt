@@ -32,6 +32,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND KPARSE_UNITY)
   endif()
   add_compile_options(-Wno-error=invalid-pch)  # a program with other flags parses the headers itself
   add_library(test_instances STATIC EXCLUDE_FROM_ALL precompiled/instances.cpp)
+  target_link_libraries(test_instances PRIVATE kparse_private)
 
   # kparse_test_headers(NAME HEADER...): the owner of a precompiled header. It is a program, for a program's -fPIE.
   function(kparse_test_headers name)

@@ -24,7 +24,7 @@ fi
 
 check() {
   local log
-  log=$(clang-tidy-22 --quiet --extra-arg=--gcc-install-dir="$(dirname "$(g++ -print-libgcc-file-name)")" -p build/static "$1" 2>&1) && return
+  log=$(clang-tidy-22 --quiet --extra-arg=--gcc-install-dir="$(dirname "$(${CXX:-g++} -print-libgcc-file-name)")" -p build/static "$1" 2>&1) && return
   printf 'WRONG %s\n%s\n' "$1" "$(grep -vE '^[0-9]+ warnings? ' <<<"$log")"
 }
 export -f check

@@ -12,11 +12,11 @@
       <artifactId>kafka-clients</artifactId>
       <version>4.4.0</version>
     </dependency>
-    <!-- Without a logger, kafka-clients prints a warning. -->
+    <!-- Without a logger, kafka-clients prints a warning. The version must be that of its slf4j-api. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
-      <version>2.0.20</version>
+      <version>1.7.36</version>
     </dependency>
   </dependencies>
 </project>

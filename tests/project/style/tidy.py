@@ -8,6 +8,7 @@ unit are checked as one unit too, and a result is kept until a file that the uni
 import functools
 import hashlib
 import json
+import os
 import re
 import shlex
 import subprocess
@@ -107,7 +108,8 @@ class Tidy:
             f"--checks={checks}",
         ]
         # The system's standard library lacks much of C++23.
-        libgcc = Path(subprocess.check_output(["g++", "-print-libgcc-file-name"], text=True).strip())
+        gcc = os.environ.get("CXX") or "g++"
+        libgcc = Path(subprocess.check_output([gcc, "-print-libgcc-file-name"], text=True).strip())
         self.library_flag = f"--gcc-install-dir={libgcc.parent}"
         self.timeout_s = None if analyzer else UNIT_TIMEOUT_S
         self.version = subprocess.check_output([TIDY, "--version"], text=True)

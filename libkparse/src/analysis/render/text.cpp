@@ -7,6 +7,7 @@
 #include <utf8proc.h>
 
 #include "base/support/format.h"
+#include "kparse/convert.h"
 
 namespace kparse::analysis {
 namespace {
@@ -53,8 +54,7 @@ void append_printable(std::string& to, std::string_view text) {
     const std::size_t length = decode_utf8(text, code);
     if (length == 0 || is_control(code)) {
       const std::size_t shown = length == 0 ? 1 : length;
-      for (std::size_t i = 0; i < shown; ++i)
-        to += format_text("\\x{:02x}", static_cast<unsigned char>(text[i]));
+      for (const char byte : text.substr(0, shown)) to += {'\\', 'x', hex_digit(byte >> 4), hex_digit(byte)};
       text.remove_prefix(shown);
       continue;
     }
