@@ -33,6 +33,10 @@ TEST_F(Avro, ExamplesOfTheSpecification) {
   EXPECT_EQ(hex("ff ff ff ff ff ff ff ff ff 01"), "-9223372036854775808");
 }
 
+TEST_F(Avro, FixedOfSizeZeroTakesNoBytes) {
+  EXPECT_EQ(decoded(R"({"type":"array","items":{"type":"fixed","name":"f","size":0}})", "04 00"), R"(["",""])");
+}
+
 TEST_F(Avro, BlocksWithSizes) {
   EXPECT_EQ(decoded(R"({"type":"array","items":"long"})", "03 04 06 36  02 02  00"), "[3,27,1]");
   EXPECT_EQ(decoded(R"({"type":"map","values":"int"})", "01 06 02 3a 02  02 02 2c 04  00"), R"({":":1,",":2})");

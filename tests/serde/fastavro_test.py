@@ -83,7 +83,7 @@ class Generator:
             case "enum":
                 return self.define("enum", space, symbols=[f"S{i}" for i in range(rng.choice([1, 3, 100]))])
             case "fixed":
-                return self.define("fixed", space, size=rng.randrange(20))
+                return self.define("fixed", space, size=rng.randrange(1, 20))  # fastavro refuses 0.
             case "time":
                 name = rng.choice(list(TIMES))
                 return {"type": TIMES[name][0], "logicalType": name}

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: MIT
-// The formatter must not need symbols that Debian 12's libstdc++ lacks. These macros remove those for 128-bit floating
-// point and for the argument types of future releases. They must precede <format>, so this file is compiled alone.
-#include <version>
-#undef _GLIBCXX_HAVE_FLOAT128_MATH
-#undef _GLIBCXX_EXTERN_TEMPLATE
-
 #include <array>
 #include <charconv>
 #include <cmath>
+#include <locale>
+#include <string>
+
+// The formatter must not need symbols that Debian 12's runtime lacks. Without these macros, it omits the extended
+// floating-point types and the argument types of future releases. They must go before <format>, so this file is
+// compiled alone, but after <locale>, whose facets would otherwise be defined here a second time.
+#undef _GLIBCXX_HAVE_FLOAT128_MATH
+#undef _GLIBCXX_FLOAT_IS_IEEE_BINARY32
+#undef _GLIBCXX_EXTERN_TEMPLATE
 
 #include "base/support/format.h"
 
