@@ -12,6 +12,8 @@
 #include "kparse/kparse.h"
 
 // Without optimisation, each program would compile its own copy of their members. instances.cpp has them.
+// NOLINTBEGIN(bugprone-std-namespace-modification): only libstdc++ compiles this file, and it allows that.
 extern template class std::basic_string<char>;
 extern template class std::vector<std::string>;
 extern template class std::vector<std::uint8_t>;
+// NOLINTEND(bugprone-std-namespace-modification)

@@ -50,8 +50,9 @@ bool trace_is_short(const Summary& summary) {
   std::uint64_t records = 0;
   for (const analysis::Shard& shard : summary.shards) {
     if (!shard.trace) continue;
-    for (const auto& written : shard.trace->written) records += written.count;
-    for (const auto& read : shard.trace->read) records += static_cast<std::uint64_t>(read.to - read.from) + 1;
+    const auto& trace = *shard.trace;
+    for (const auto& written : trace.written) records += written.count;
+    for (const auto& read : trace.read) records += static_cast<std::uint64_t>(read.to - read.from) + 1;
   }
   return records <= 100'000;
 }
@@ -95,8 +96,9 @@ Summary stored_and_loaded(const Summary& summary) {
 static void remove_record_bytes(Summary& summary) {
   analysis::remove_content(summary);
   for (analysis::Shard& shard : summary.shards) {
-    for (std::size_t i = 0; shard.trace && i < shard.trace->marks.size(); ++i)
-      shard.trace->marks[i] = '#' + std::to_string(i + 1);
+    if (!shard.trace) continue;
+    std::size_t number = 0;
+    for (std::string& mark : shard.trace->marks) mark = '#' + std::to_string(++number);
   }
 }
 
