@@ -20,7 +20,7 @@ echo
 if [ -x build/release/bin/kparse ]; then
   echo "kparse is already built. This takes a few seconds, or minutes if its sources have changed."
 else
-  echo "Building kparse takes 10 to 30 minutes on two cores."
+  echo "Building kparse takes 10 to 20 minutes on two cores."
 fi
 
 # With ccache and -Werror, the compiler's commands are those of tests/run.sh, which then reuses this build.
