@@ -148,7 +148,9 @@ endforeach()
 END
 }
 
-recipe_yaml-cpp() { install_with_cmake -DYAML_CPP_BUILD_{TESTS,TOOLS,CONTRIB}=OFF; }
+recipe_yaml-cpp() {  # It uses <cstdint> without including it.
+  install_with_cmake -DYAML_CPP_BUILD_{TESTS,TOOLS,CONTRIB}=OFF "-DCMAKE_CXX_FLAGS=-include cstdint"
+}
 
 recipe_http-parser() {
   sed -i 's/define HTTP_PARSER_STRICT 1/define HTTP_PARSER_STRICT 0/' http_parser.h  # as its Makefile builds it
